@@ -38,12 +38,12 @@ impl Escapes {
 const COMMANDS_AFTER_HASH: [&str; 3] = ["#[", "#vso[", "#teamcity["];
 
 /// Whether text contains a command of a CI runner.
-pub(crate) fn has_command(text: &str) -> bool {
-    matches!(without_commands(text, Escapes::SHOWN), Cow::Owned(_))
+pub(crate) fn has_ci_runner_command(text: &str) -> bool {
+    matches!(escape_ci_runner_commands(text, Escapes::SHOWN), Cow::Owned(_))
 }
 
 /// The text with the commands of CI runners escaped.
-pub(crate) fn without_commands(text: &str, escapes: Escapes) -> Cow<'_, str> {
+pub(crate) fn escape_ci_runner_commands(text: &str, escapes: Escapes) -> Cow<'_, str> {
     if !text.contains("##") && !text.contains("::") {
         return Cow::Borrowed(text);
     }
@@ -101,7 +101,7 @@ impl<'a> CommandFree<'a> {
     fn write_buffered_lines(&mut self) -> io::Result<()> {
         match std::str::from_utf8(&self.line) {
             Ok(line) => {
-                let line = without_commands(line, self.escapes);
+                let line = escape_ci_runner_commands(line, self.escapes);
                 self.out.write_all(line.as_bytes())?;
             }
             Err(error) => return Err(io::Error::other(error)),
@@ -144,11 +144,14 @@ mod tests {
             ("::set-output name=x::y", "\\u{3a}:set-output name=x::y"),
             ("a\n \t::add-mask::b", "a\n \t\\u{3a}:add-mask::b"),
         ] {
-            assert_eq!(without_commands(text, Escapes::SHOWN), free);
-            assert!(has_command(text) && !has_command(free), "{text}");
+            assert_eq!(escape_ci_runner_commands(text, Escapes::SHOWN), free);
+            assert!(
+                has_ci_runner_command(text) && !has_ci_runner_command(free),
+                "{text}"
+            );
         }
         for text in ["", "# a", "## b", "a::b", "x [y]", ":x", "fe80::1"] {
-            assert_eq!(without_commands(text, Escapes::SHOWN), text);
+            assert_eq!(escape_ci_runner_commands(text, Escapes::SHOWN), text);
         }
     }
 

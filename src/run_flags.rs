@@ -67,7 +67,7 @@ pub(crate) enum Use {
 
 impl Flag {
     /// The flag's name, and the first kind of command that takes it.
-    const fn name_and_first_use(self) -> (&'static str, Use) {
+    const fn name_and_first_command_kind(self) -> (&'static str, Use) {
         match self {
             Self::Kubeconfig => ("kubeconfig", Use::KubectlConfig),
             Self::Context => ("context", Use::KubectlConfig),
@@ -107,7 +107,7 @@ impl Flag {
     }
 
     const fn name(self) -> &'static str {
-        self.name_and_first_use().0
+        self.name_and_first_command_kind().0
     }
 
     /// The shell variable that takes the place of a value which a runbook cannot print.
@@ -185,7 +185,7 @@ impl RunFlags {
     }
 
     /// Adds `--context` for a cluster whose context is not known.
-    pub(crate) fn ask_for_context(&mut self) {
+    pub(crate) fn add_context_as_variable(&mut self) {
         self.add_as_variable(
             Flag::Context,
             "this cluster's kubeconfig context".to_owned(),
@@ -216,12 +216,12 @@ impl RunFlags {
         let others = self
             .0
             .iter()
-            .filter(|(flag, _)| flag.name_and_first_use().1 > command);
+            .filter(|(flag, _)| flag.name_and_first_command_kind().1 > command);
         Self(others.cloned().collect())
     }
 
     fn taken_by(&self, command: Use) -> impl Iterator<Item = &(Flag, Value)> {
-        (self.0.iter()).filter(move |(flag, _)| flag.name_and_first_use().1 <= command)
+        (self.0.iter()).filter(move |(flag, _)| flag.name_and_first_command_kind().1 <= command)
     }
 
     /// The variables that this kind of command needs in a runbook.
@@ -233,7 +233,7 @@ impl RunFlags {
     }
 
     /// The flags of this kind of command in a runbook, quoted for a shell, each after a blank.
-    pub(crate) fn in_runbook(&self, command: Use) -> impl fmt::Display {
+    pub(crate) fn shell_text_for_runbook(&self, command: Use) -> impl fmt::Display {
         fmt::from_fn(move |out| {
             self.taken_by(command).try_for_each(|(flag, value)| match value {
                 Value::Switch(is_on) => write_switch(out, *flag, *is_on),
@@ -244,7 +244,7 @@ impl RunFlags {
     }
 
     /// The flags of this kind of command in a hint, where no variable is set: quoted for a shell, each after a blank.
-    pub(crate) fn in_hint(&self, command: Use) -> impl fmt::Display {
+    pub(crate) fn shell_text_for_hint(&self, command: Use) -> impl fmt::Display {
         fmt::from_fn(move |out| {
             self.taken_by(command).try_for_each(|(flag, value)| match value {
                 Value::Switch(is_on) => write_switch(out, *flag, *is_on),
@@ -294,7 +294,7 @@ mod tests {
             (Use::SameQuestion, " --fail-on never"),
         ] {
             expected.insert_str(0, more);
-            assert_eq!(flags.in_runbook(command).to_string(), expected);
+            assert_eq!(flags.shell_text_for_runbook(command).to_string(), expected);
         }
     }
 
@@ -306,10 +306,13 @@ mod tests {
         flags.add_file(Flag::Accept, Path::new("-"), true);
         flags.add_file(Flag::Accept, Path::new("/dev/fd/63"), true);
         assert_eq!(
-            flags.in_runbook(Use::Preflight).to_string(),
+            flags.shell_text_for_runbook(Use::Preflight).to_string(),
             r#" --token "$KUBE_TOKEN" --as "$KUBE_AS" --accept "$WAIVER_FILE" --accept "$WAIVER_FILE_2""#
         );
         assert_eq!(flags.variables(Use::Kubectl).count(), 2);
-        assert_eq!(flags.in_hint(Use::Kubectl).to_string(), " --as 'a\nb'");
+        assert_eq!(
+            flags.shell_text_for_hint(Use::Kubectl).to_string(),
+            " --as 'a\nb'"
+        );
     }
 }

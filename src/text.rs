@@ -44,18 +44,18 @@ pub fn visible(text: &str) -> Cow<'_, str> {
     })
 }
 
-/// Replaces each character for which `which` is true by the output of `escape`.
+/// Replaces each character for which `needs_escape` is true by the output of `escape`.
 pub(crate) fn escape_chars_where(
     text: &str,
-    which: impl Fn(char) -> bool,
+    needs_escape: impl Fn(char) -> bool,
     escape: impl Fn(char, &mut String),
 ) -> Cow<'_, str> {
-    if !text.contains(&which) {
+    if !text.contains(&needs_escape) {
         return Cow::Borrowed(text);
     }
     let mut out = String::with_capacity(text.len() + 32);
     for c in text.chars() {
-        if which(c) {
+        if needs_escape(c) {
             escape(c, &mut out);
         } else {
             out.push(c);
@@ -64,9 +64,9 @@ pub(crate) fn escape_chars_where(
     Cow::Owned(out)
 }
 
-/// The first `length` characters, and an ellipsis if there are more.
-pub(crate) fn truncated(text: &str, length: usize) -> Cow<'_, str> {
-    match text.char_indices().nth(length) {
+/// The first `max_length` characters, and an ellipsis if there are more.
+pub(crate) fn truncated(text: &str, max_length: usize) -> Cow<'_, str> {
+    match text.char_indices().nth(max_length) {
         Some((end, _)) => Cow::Owned(format!("{}…", &text[..end])),
         None => Cow::Borrowed(text),
     }

@@ -22,25 +22,25 @@ pub(crate) struct Access {
 impl Access {
     /// Combines the flags. The commands name the context of a live cluster even if it was the current one, because that can
     /// change. They ask for one if nothing names the cluster, as for a dump or a pod's own cluster.
-    pub(crate) fn new(question: RunFlags, connection: &RunFlags, context: Option<String>) -> Self {
+    pub(crate) fn new(question_flags: RunFlags, connection: &RunFlags, context: Option<String>) -> Self {
         let mut access = Self {
             context,
             cluster_entry: None,
-            flags: question,
+            flags: question_flags,
         };
         access.flags.append(connection);
         match &access.context {
             _ if access.flags.has(Flag::Context) => {}
             Some(context) => access.flags.add(Flag::Context, [context]),
             None if access.has_cluster_flag() => {}
-            None => access.flags.ask_for_context(),
+            None => access.flags.add_context_as_variable(),
         }
         access
     }
 
     /// The flags that make `kubectl` reach the cluster, quoted for a shell, each after a blank.
     pub(crate) fn kubectl_flags(&self) -> String {
-        self.flags.in_runbook(Use::Kubectl).to_string()
+        self.flags.shell_text_for_runbook(Use::Kubectl).to_string()
     }
 
     /// The variables that the operator must set for the flags of this kind of command.
@@ -65,7 +65,7 @@ impl Access {
 
     /// The provider's names for the cluster: from the kubeconfig, or from eksctl's label. People rename contexts, so the
     /// cluster entry comes first.
-    pub(super) fn provider_names(&self, inventory: &Inventory) -> BTreeMap<&'static str, String> {
+    pub(super) fn provider_names_for_cluster(&self, inventory: &Inventory) -> BTreeMap<&'static str, String> {
         let entries = self.cluster_entry.iter().chain(&self.context);
         let mut entries = entries.filter(|_| !self.has_cluster_flag());
         let words = entries
@@ -84,13 +84,16 @@ impl Access {
 }
 
 /// The parts of a name that eksctl, `aws` or `gcloud` has written into a kubeconfig.
-fn provider_names_in(entry: &str) -> Option<Vec<(&'static str, &str)>> {
-    if let Some(name) = entry.strip_suffix(".eksctl.io") {
+fn provider_names_in(kubeconfig_entry: &str) -> Option<Vec<(&'static str, &str)>> {
+    if let Some(name) = kubeconfig_entry.strip_suffix(".eksctl.io") {
         // A context begins with `USER@`.
         let (cluster, region) = name.rsplit('@').next()?.split_once('.')?;
         return Some(vec![("cluster", cluster), ("region", region)]);
     }
-    let (arn, gke): (Vec<&str>, Vec<&str>) = (entry.split(':').collect(), entry.split('_').collect());
+    let (arn, gke): (Vec<&str>, Vec<&str>) = (
+        kubeconfig_entry.split(':').collect(),
+        kubeconfig_entry.split('_').collect(),
+    );
     match (arn.as_slice(), gke.as_slice()) {
         (["arn", _, "eks", region, _, cluster], _) => Some(vec![
             ("cluster", cluster.strip_prefix("cluster/")?),

@@ -5,7 +5,7 @@ use super::cluster::Cluster;
 use crate::platforms::{Follows, Group, Reach, Row, general};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Batch {
+pub(super) enum NodeBatch {
     /// A group that the upgrader names, such as a node group.
     Group,
     /// The nodes with one of these role labels, in any group. A new node keeps its role, and may get another pool.
@@ -16,7 +16,7 @@ pub(super) enum Batch {
     Hosts,
 }
 
-impl Batch {
+impl NodeBatch {
     /// What the upgrader of this node usually replaces together.
     pub(super) fn of(cluster: &Cluster<'_>, node: usize) -> Self {
         match cluster.upgrader(node).group {
@@ -38,7 +38,7 @@ impl Batch {
     pub(super) fn members(self, cluster: &Cluster<'_>, node: usize) -> Vec<usize> {
         let all = cluster.real_nodes();
         match self {
-            Self::Group => cluster.group(node).to_vec(),
+            Self::Group => cluster.nodes_in_group_of(node).to_vec(),
             // kOps takes the nodes of Karpenter to be up to date.
             Self::Role(_) => all
                 .filter(|&it| {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
 use super::conditions::KEEPS_MINOR;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::model::{Part, StepAdvice, Subject, Task};
 use super::script::Script;
 use super::{checks, cordoned, etcd, kubeadm, kubespray};
@@ -23,12 +23,12 @@ const NO_CGROUP_V1: Minor = Minor::new(35);
 type Checks = Vec<(Topic, Task)>;
 
 /// The checkboxes of "Before you start", for the `steps` that are already written. `cluster` shows the end of the plan, and
-/// `planned` of its steps are between minors.
-pub(super) fn before_steps(
+/// `minor_step_count` of its steps are between minors.
+pub(super) fn checklist_before_steps(
     cluster: &Cluster<'_>,
     script: &mut Script,
     policy: &Policy,
-    (plan, planned): (&Plan, usize),
+    (plan, minor_step_count): (&Plan, usize),
     steps: &[StepAdvice],
 ) -> Vec<Task> {
     let is_up = cluster.direction == Direction::Up;
@@ -51,13 +51,13 @@ pub(super) fn before_steps(
     if Spec::local(cluster.inventory).is_none() {
         all.extend(owner_checks(cluster, script));
     }
-    let entered = entered_minors(cluster, &hops, script.conditions.is(KEEPS_MINOR));
+    let entered = entered_minors(cluster, &hops, script.conditions.is_set(KEEPS_MINOR));
     all.extend(platform_checks(cluster, script, &hops));
     all.extend(compatibility_checks(
         cluster,
         script,
         (&hops, &entered),
-        planned > 0,
+        minor_step_count > 0,
     ));
     all.extend(node_and_drain_checks(cluster, script, steps, &all));
     // A check whose condition does not hold has no text.
@@ -68,8 +68,8 @@ pub(super) fn before_steps(
     let checkboxes = topics.flat_map(|(topic, tasks)| match checks::title(topic) {
         Some(title) => {
             let mut draft = empty_check(cluster);
-            draft.note(title, [("minors", minors.clone())]);
-            vec![join_as_bullets(script.task(draft), tasks)]
+            draft.add_note(title, [("minors", minors.clone())]);
+            vec![join_as_bullets(script.write_task_with_precautions(draft), tasks)]
         }
         None => tasks,
     });
@@ -127,13 +127,13 @@ fn minors_for_title(cluster: &Cluster<'_>, script: &mut Script, entered: &BTreeS
 fn owner_checks(cluster: &Cluster<'_>, script: &mut Script) -> Checks {
     let mut owner = empty_check(cluster);
     if let Some(name) = cluster.platform.owner {
-        owner.note(checks::OWNER_SHOWN, [("owner", name.to_owned())]);
+        owner.add_note(checks::OWNER_SHOWN, [("owner", name.to_owned())]);
     }
     let tools = checks::TOOLS
         .into_iter()
         .filter(|tool| *tool != cluster.platform.title);
-    owner.note(checks::OWNER, [("tools", Vec::from_iter(tools).join(", "))]);
-    let mut tasks = vec![script.task(owner)];
+    owner.add_note(checks::OWNER, [("tools", Vec::from_iter(tools).join(", "))]);
+    let mut tasks = vec![script.write_task_with_precautions(owner)];
     let texts = [checks::LOCAL_DISKS, checks::EMPTY_POOLS];
     tasks.extend(texts.map(|text| check_from_text(script, text, cluster.control_plane)));
     tasks.into_iter().map(|task| (Topic::Owners, task)).collect()
@@ -149,7 +149,7 @@ fn cluster_state_checks(
     let (is_up, has_hop) = (cluster.direction == Direction::Up, !hops.is_empty());
     let mut tasks = Vec::new();
     if is_up && has_hop {
-        let unfinished = kubeadm::unfinished_check(cluster);
+        let unfinished = kubeadm::unfinished_upgrade_check(cluster);
         tasks.extend(unfinished.map(|(text, today)| check_from_text(script, text, today)));
     } else if has_hop && kubeadm::manages_control_plane(cluster) {
         tasks.push(kubeadm::rollback_dry_run(cluster, script));
@@ -174,14 +174,17 @@ fn platform_checks(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<M
     if cluster.direction == Direction::Up {
         texts.extend(cluster.platform.before);
         let inventory = cluster.inventory;
-        texts.extend(platforms::chosen_manager(inventory).map(|it| (Topic::Compatibility, it.before)));
+        texts.extend(
+            platforms::terms_of_platform_chosen_cloud_manager(inventory)
+                .map(|it| (Topic::Compatibility, it.before)),
+        );
         texts.extend(platforms::product_checks(inventory, !hops.is_empty()));
-        let is_hop = |minor| hops.contains(&Minor::new(minor)) && !script.conditions.is(KEEPS_MINOR);
+        let is_hop = |minor| hops.contains(&Minor::new(minor)) && !script.conditions.is_set(KEEPS_MINOR);
         let is_new = |minor| {
             is_hop(minor)
                 || cluster
                     .real_nodes()
-                    .any(|node| cluster.has_crossed(node, Minor::new(minor)))
+                    .any(|node| cluster.has_moved_up_across(node, Minor::new(minor)))
         };
         let own = cluster.distribution();
         let of_servers = own.before_minor.iter().filter(|it| is_hop(it.minor));
@@ -214,7 +217,7 @@ fn compatibility_checks(
     let mut drafts = Vec::new();
     if is_up && let Some(links) = release_note_links(cluster, entered) {
         let mut notes = empty_check(cluster);
-        notes.note(checks::RELEASE_NOTES, [("release-notes", links)]);
+        notes.add_note(checks::RELEASE_NOTES, [("release-notes", links)]);
         drafts.push(notes);
     }
     if is_minor {
@@ -231,14 +234,14 @@ fn compatibility_checks(
         drafts.push(add_ons);
     }
     let mut all: Checks = (drafts.into_iter())
-        .map(|draft| (Topic::Compatibility, script.task(draft)))
+        .map(|draft| (Topic::Compatibility, script.write_task_with_precautions(draft)))
         .collect();
     let has_flags = is_minor && is_up && !is_managed;
-    let last_hop = hops.last().filter(|_| !script.conditions.is(KEEPS_MINOR));
-    let of_etcd = last_hop.and_then(|&to| etcd::flags_check(cluster, to));
+    let last_hop = hops.last().filter(|_| !script.conditions.is_set(KEEPS_MINOR));
+    let of_etcd = last_hop.and_then(|&to| etcd::experimental_flags_check(cluster, to));
     let others = [
         (
-            !script.conditions.is(KEEPS_MINOR) && is_up,
+            !script.conditions.is_set(KEEPS_MINOR) && is_up,
             (Topic::Compatibility, checks::REMOVED_APIS),
         ),
         (!is_up, (Topic::Compatibility, checks::NEWER_APIS)),
@@ -307,7 +310,7 @@ fn node_and_drain_checks(
     earlier: &Checks,
 ) -> Checks {
     let earlier = earlier.iter().map(|(_, task)| task);
-    let mut blocks = (steps.iter().flat_map(StepAdvice::tasks).chain(earlier)).flat_map(Task::blocks);
+    let mut blocks = (steps.iter().flat_map(StepAdvice::tasks).chain(earlier)).flat_map(Task::shell_blocks);
     let uses_ssh = blocks.any(|block| block.lines().any(|line| line.trim_start().starts_with("ssh ")));
     let moved: Vec<usize> = cluster
         .real_nodes()
@@ -317,7 +320,7 @@ fn node_and_drain_checks(
         let own = cluster.node(node);
         let chooses_system = !cluster.upgrader(node).is_automatic() || !cluster.platform.is_managed;
         let is_linux = !own.is_windows() && !own.fargate;
-        chooses_system && is_linux && cluster.has_crossed(node, NO_CGROUP_V1)
+        chooses_system && is_linux && cluster.has_moved_up_across(node, NO_CGROUP_V1)
     });
     let is_refused = |node: usize| {
         let today = cluster.node(node).kubelet_minor();
@@ -333,7 +336,7 @@ fn node_and_drain_checks(
             && cluster.real_nodes().any(is_refused);
     // Karpenter's item for a new minor points to the budgets, also if no step moves a node.
     let may_raise_pin = cluster.direction == Direction::Up
-        && !script.conditions.is(KEEPS_MINOR)
+        && !script.conditions.is_set(KEEPS_MINOR)
         && cluster.upgraders.iter().any(|it| it.checks_replace_nodes);
     let texts = [
         (uses_ssh, (Topic::Nodes, checks::SSH)),
@@ -371,7 +374,7 @@ fn leaves_cri_o_behind(cluster: &Cluster<'_>) -> bool {
         && !cluster.platform.upgrades_runtime
 }
 
-pub(super) fn after_steps(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {
+pub(super) fn checklist_after_steps(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {
     let to = cluster.control_plane;
     let upgraders = cluster.upgraders.iter();
     if cluster.direction == Direction::Down {
@@ -392,7 +395,9 @@ pub(super) fn after_steps(cluster: &Cluster<'_>, script: &mut Script, plan: &Pla
             (to.number() >= ending.finished_from).then_some(ending.finished)
         };
         let rows = reached.into_iter().chain(last);
-        tasks.extend(rows.map(|row| script.task(Draft::new(row, Subject::Cluster, to))));
+        tasks.extend(
+            rows.map(|row| script.write_task_with_precautions(TaskDraft::new(row, Subject::Cluster, to))),
+        );
     }
     tasks
 }
@@ -412,8 +417,8 @@ fn excluded_node_checks(cluster: &Cluster<'_>, script: &mut Script, policy: &Pol
             .filter(|&node| cluster.node(node).excluded && is_such(node))
             .collect();
         let mut draft = empty_check(cluster);
-        draft.note(text, [("nodes", script.name_list(cluster, &nodes))]);
-        (!nodes.is_empty()).then(|| script.task(draft))
+        draft.add_note(text, [("nodes", script.name_list(cluster, &nodes))]);
+        (!nodes.is_empty()).then(|| script.write_task_with_precautions(draft))
     });
     tasks.collect()
 }
@@ -429,21 +434,21 @@ pub(super) fn missing_kube_proxy_check(
 ) -> Option<Task> {
     (!nodes.is_empty()).then(|| {
         let mut draft = empty_check(cluster);
-        draft.note(
+        draft.add_note(
             checks::NO_KUBE_PROXY,
             [("nodes", script.name_list(cluster, nodes))],
         );
-        script.task(draft)
+        script.write_task_with_precautions(draft)
     })
 }
 
 /// The draft of a check without text. The caller adds the text as notes.
-fn empty_check(cluster: &Cluster<'_>) -> Draft {
-    Draft::new(&general::CHECK, Subject::Cluster, cluster.control_plane)
+fn empty_check(cluster: &Cluster<'_>) -> TaskDraft {
+    TaskDraft::new(&general::CHECK, Subject::Cluster, cluster.control_plane)
 }
 
 fn check_from_text(script: &mut Script, text: &'static str, to: Minor) -> Task {
-    let mut draft = Draft::new(&general::CHECK, Subject::Cluster, to);
+    let mut draft = TaskDraft::new(&general::CHECK, Subject::Cluster, to);
     draft.ending = text;
-    script.task(draft)
+    script.write_task_with_precautions(draft)
 }

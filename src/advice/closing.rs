@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::model::{Subject, Task};
 use super::script::Script;
 use super::wait::Wait;
@@ -32,7 +32,7 @@ impl Request<'_> {
         minors.last().is_none_or(|it| it.kind == StepKind::Emulation)
             && !patch.is_empty()
             && self.rest.needs_plan()
-            && !self.rest.lets_nodes_follow()
+            && !self.rest.may_nodes_move_to_goal()
     }
 }
 
@@ -65,9 +65,9 @@ pub(super) fn reprint_and_verify_tasks(
     }
     let flags = script.skew_flags(Use::SameQuestion);
     let typed = script.goal_as_word(&rest.goal);
-    let draft = |row: &'static Row, target: &str| Draft {
+    let draft = |row: &'static Row, target: &str| TaskDraft {
         words: vec![("question", format!("--target {target}{flags}"))],
-        ..Draft::new(row, Subject::Cluster, to)
+        ..TaskDraft::new(row, Subject::Cluster, to)
     };
     let again = draft(&general::PRINT_AGAIN, &typed);
     // A command for a whole pool or cluster may have taken the older nodes along. After an emulation only the nodes
@@ -84,7 +84,7 @@ pub(super) fn reprint_and_verify_tasks(
         draft(&general::GO_ON, &typed)
     } else if patch_depends_on_vendor(cluster, rest) {
         let mut verify = draft(&general::VERIFY, &to.to_string());
-        verify.note(general::VERIFIES_MINOR, [("typed", typed)]);
+        verify.add_note(general::VERIFIES_MINOR, [("typed", typed)]);
         verify
             .notes
             .extend(wait.has_patch().then_some(general::WAITS_FOR_PATCH));
@@ -94,8 +94,10 @@ pub(super) fn reprint_and_verify_tasks(
     };
     last.wait = wait;
     [
-        (!plan.steps.is_empty()).then(|| script.task(again)),
-        plan.obstacle.is_none().then(|| script.task(last)),
+        (!plan.steps.is_empty()).then(|| script.write_task_with_precautions(again)),
+        plan.obstacle
+            .is_none()
+            .then(|| script.write_task_with_precautions(last)),
     ]
 }
 
@@ -114,10 +116,10 @@ fn patch_depends_on_vendor(cluster: &Cluster<'_>, rest: &Rest) -> bool {
 fn wait_for_goal(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
     let to = rest.goal.minor();
     let mut wait = Wait::default();
-    wait.add("control-plane", cluster.awaited_release(to));
+    wait.add_condition("control-plane", cluster.awaited_release(to));
     let stays = |&node: &usize| !cluster.node(node).is_leaving();
     let is_awaited =
-        |&node: &usize| rest.includes(&cluster.node(node).name) && !cluster.is_short_of(node, to);
+        |&node: &usize| rest.goal_includes_node(&cluster.node(node).name) && !cluster.is_short_of(node, to);
     let mut included: Vec<usize> = cluster.judged_nodes().filter(is_awaited).collect();
     let releases: BTreeSet<_> = included
         .iter()
@@ -127,7 +129,7 @@ fn wait_for_goal(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wai
         .first()
         .filter(|_| releases.len() == 1 && included.len() == cluster.judged_nodes().count())
     {
-        wait.add("nodes", release);
+        wait.add_condition("nodes", release);
     } else {
         included.retain(stays);
         let before = if cluster.has_typed_patch(to) {
@@ -165,7 +167,7 @@ fn wait_for_goal(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wai
     let is_by_minor = cluster.awaited_release(to).has_patch() && proxies.any(|it| is_add_on(it, carried));
     let is_for_all = rest.includes_all() && are_seen(&|_| true) && have_arrived;
     if is_for_all {
-        wait.add(
+        wait.add_condition(
             "kube-proxy",
             if is_by_minor {
                 to.into()
@@ -177,7 +179,7 @@ fn wait_for_goal(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wai
     if !is_for_all || is_by_minor {
         for name in carried {
             if are_seen(&|proxy| proxy.workload().is_some_and(|it| it.is_one_of(&[name]))) {
-                wait.add(&format!("daemonset/{name}"), cluster.awaited_release(to));
+                wait.add_condition(&format!("daemonset/{name}"), cluster.awaited_release(to));
             }
         }
     }

@@ -1,7 +1,7 @@
 //! The checkboxes for a cloud-controller-manager. It is an add-on, which no command for the control plane is known to
 //! upgrade, and whose vendor may have no release for a new minor yet.
 
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::model::{StepAdvice, Subject};
 use super::script::Script;
 use crate::inventory::component::Component;
@@ -21,7 +21,8 @@ pub(super) fn add_upgrade_checkboxes(
 ) {
     let own = inventory.instances.iter();
     let own = own.filter(|it| it.component == MANAGER && it.judged);
-    let is_ours = plan.direction == Direction::Up && platforms::chosen_manager(inventory).is_none();
+    let is_ours = plan.direction == Direction::Up
+        && platforms::terms_of_platform_chosen_cloud_manager(inventory).is_none();
     let Some(mut runs) = own.filter_map(Instance::effective).min().filter(|_| is_ours) else {
         return;
     };
@@ -40,12 +41,14 @@ pub(super) fn add_upgrade_checkboxes(
         } else {
             (&general::CLOUD_MANAGER_LAST, runs)
         };
-        let mut draft = Draft::new(row, Subject::Component(MANAGER.name()), step.to);
+        let mut draft = TaskDraft::new(row, Subject::Component(MANAGER.name()), step.to);
         draft.is_by_minor = true;
-        draft.notes.extend(inventory.cloud_manager.if_pinned());
+        draft
+            .notes
+            .extend(inventory.cloud_manager.instruction_if_pinned());
         draft.words.push(("awaited", awaited.to_string()));
-        draft.wait.add(MANAGER.name(), awaited);
-        advice.tasks.push(script.task(draft));
+        draft.wait.add_condition(MANAGER.name(), awaited);
+        advice.tasks.push(script.write_task_with_precautions(draft));
         runs = awaited;
     }
 }

@@ -113,7 +113,7 @@ fn installed_release(goal: &Goal, inventory: &Inventory) -> Release {
         .chain(kubelets)
         .chain(proxies.map(|it| it.running_or_starting_version()));
     let stays = |it: Release| !it.is_below(typed) && it.is_below(released);
-    if Spec::advised(inventory).takes_suffix || versions.flatten().map(Release::of).any(stays) {
+    if Spec::platform_for_advice(inventory).takes_suffix || versions.flatten().map(Release::of).any(stays) {
         typed
     } else {
         released
@@ -129,8 +129,8 @@ impl<'a> Cluster<'a> {
         let mut cluster = Self {
             inventory,
             health: RunningState::of(inventory),
-            platform: Spec::advised(inventory),
-            pod_hosts: PodHosts::of(inventory, Spec::advised(inventory)),
+            platform: Spec::platform_for_advice(inventory),
+            pod_hosts: PodHosts::of(inventory, Spec::platform_for_advice(inventory)),
             room: OnceCell::new(),
             direction,
             control_plane: oldest.unwrap_or(Minor::new(0)),
@@ -211,7 +211,7 @@ impl<'a> Cluster<'a> {
         let hosts = self.real_nodes().filter(|&node| self.is_server(node));
         self.platform.single_host_skips_drains
             && hosts.count() == 1
-            && !self.inventory.leaves_out(Resource::Nodes)
+            && !self.inventory.may_have_unread(Resource::Nodes)
     }
 
     /// The platform whose releases the cluster runs, which an installer such as Cluster API is not.
@@ -233,7 +233,7 @@ impl<'a> Cluster<'a> {
         &self.inventory.nodes[node]
     }
 
-    pub(super) fn packages(&self, node: usize) -> Option<Packages> {
+    pub(super) fn package_manager_of(&self, node: usize) -> Option<Packages> {
         self.node(node).machine.image.and_then(Packages::of)
     }
 
@@ -258,7 +258,7 @@ impl<'a> Cluster<'a> {
         self.real_nodes().filter(|&node| !self.node(node).excluded)
     }
 
-    pub(super) fn pool(&self, name: Option<&'a str>) -> &[usize] {
+    pub(super) fn nodes_in_pool(&self, name: Option<&'a str>) -> &[usize] {
         self.pools.get(&name).map_or(&[], Vec::as_slice)
     }
 
@@ -268,7 +268,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// All nodes of this node's group. Empty if the node has no [`group_name`](Self::group_name).
-    pub(super) fn group(&self, node: usize) -> &[usize] {
+    pub(super) fn nodes_in_group_of(&self, node: usize) -> &[usize] {
         let name = self.group_name(node);
         let group = name.and_then(|name| self.groups.get(&(self.upgrader(node), name)));
         group.map_or(&[], Vec::as_slice)
@@ -280,12 +280,12 @@ impl<'a> Cluster<'a> {
     }
 
     /// The pool that these nodes share, with their number and the pool's size.
-    pub(super) fn step_pool(&self, nodes: &[usize]) -> StepPool {
+    pub(super) fn shared_pool_summary(&self, nodes: &[usize]) -> StepPool {
         let name = nodes.first().and_then(|&node| self.node(node).pool.as_deref());
         StepPool {
             name: name.map(str::to_owned),
             nodes: nodes.len(),
-            of: self.pool(name).len().max(nodes.len()),
+            of: self.nodes_in_pool(name).len().max(nodes.len()),
         }
     }
 
@@ -305,7 +305,10 @@ impl<'a> Cluster<'a> {
     }
 
     /// The node's kube-proxies as far as the plan has moved them, each with its workload.
-    pub(super) fn proxies(&self, node: usize) -> impl Iterator<Item = (Option<&Workload>, Minor)> {
+    pub(super) fn planned_kube_proxies(
+        &self,
+        node: usize,
+    ) -> impl Iterator<Item = (Option<&Workload>, Minor)> {
         let member = &self.members[node];
         member.proxies.iter().map(|&(workload, today)| {
             let workload = workload.map(|index| &self.workloads[index]);
@@ -315,7 +318,7 @@ impl<'a> Cluster<'a> {
     }
 
     pub(super) fn static_proxy_minors(&self, node: usize) -> impl Iterator<Item = Minor> {
-        let proxies = self.proxies(node);
+        let proxies = self.planned_kube_proxies(node);
         proxies.filter_map(|(workload, minor)| workload.is_none().then_some(minor))
     }
 
@@ -340,7 +343,7 @@ impl<'a> Cluster<'a> {
     pub(super) fn minor_of_proxies(&self, node: usize) -> Option<Minor> {
         let member = &self.members[node];
         let is_with_node = self.has_proxy_of_pool(node);
-        let proxies = member.proxies.iter().zip(self.proxies(node));
+        let proxies = member.proxies.iter().zip(self.planned_kube_proxies(node));
         self.least_advanced(proxies.map(|(&(workload, _), (_, planned))| {
             let carried = match workload {
                 Some(index) if !is_with_node => self.workloads[index].1.carried,
@@ -354,10 +357,10 @@ impl<'a> Cluster<'a> {
     }
 
     /// Whether a minor or a release is at `to` or beyond it, in the direction of the plan.
-    pub(super) fn has_reached<V: Ord + Copy>(&self, own: V, to: V) -> bool {
+    pub(super) fn has_reached<V: Ord + Copy>(&self, current: V, to: V) -> bool {
         match self.direction {
-            Direction::Up => own >= to,
-            Direction::Down => own <= to,
+            Direction::Up => current >= to,
+            Direction::Down => current <= to,
         }
     }
 
@@ -437,7 +440,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Whether the kubelet reaches `to` by one minor, or by a patch.
-    pub(super) fn is_one_step_from(&self, node: usize, to: Minor) -> bool {
+    pub(super) fn is_one_minor_or_patch_below(&self, node: usize, to: Minor) -> bool {
         self.planned_kubelet(node).map(Minor::next) == Some(to) || self.is_below_patch(node, to)
     }
 
@@ -479,7 +482,9 @@ impl<'a> Cluster<'a> {
     pub(super) fn patch_range(&self, releases: impl Iterator<Item = Release>) -> Option<Patch> {
         let goal = self.patched.filter(|_| self.is_patching)?;
         let below = releases.filter(|it| self.is_below_goal(*it));
-        let below: BTreeSet<Release> = below.map(|it| it.up_to_difference(goal.release)).collect();
+        let below: BTreeSet<Release> = below
+            .map(|it| it.shortened_to_differ_from(goal.release))
+            .collect();
         let text = |own: Option<&Release>| own.copied().unwrap_or(goal.minor().into()).to_string();
         Some(Patch {
             lowest: text(below.first()),
@@ -519,14 +524,14 @@ impl<'a> Cluster<'a> {
     }
 
     /// Whether the nodes run the minor that the control plane runs today.
-    pub(super) fn is_level_today(&self, nodes: &[usize]) -> bool {
+    pub(super) fn are_at_todays_control_plane_minor(&self, nodes: &[usize]) -> bool {
         let instances = self.inventory.instances.iter();
         let today = instances.filter_map(Instance::effective).max();
         nodes.iter().all(|&node| self.planned_kubelet(node) >= today)
     }
 
     /// Whether an earlier command has already taken the node to `to`, ahead of the plan.
-    pub(super) fn is_carried_to(&self, node: usize, to: Minor) -> bool {
+    pub(super) fn was_moved_early_to(&self, node: usize, to: Minor) -> bool {
         let carried = self.members[node].moved.carried;
         carried.is_some_and(|minor| self.has_reached(minor, to))
     }
@@ -547,12 +552,12 @@ impl<'a> Cluster<'a> {
     }
 
     /// Whether the steps so far have taken the node from below this minor to it, or beyond it.
-    pub(super) fn has_crossed(&self, node: usize, minor: Minor) -> bool {
+    pub(super) fn has_moved_up_across(&self, node: usize, minor: Minor) -> bool {
         self.node(node).kubelet_minor() < Some(minor) && self.minor_of_node(node) >= Some(minor)
     }
 
     /// Records that no newer image is built for these nodes. A managed pool cannot change its kind of image.
-    pub(super) fn record_image_end(&mut self, names: &[String]) {
+    pub(super) fn record_no_newer_image(&mut self, names: &[String]) {
         for node in self.indices_of(names) {
             self.members[node].needs_new_pool = self.upgrader(node).new_pool.is_some();
         }
@@ -632,7 +637,7 @@ impl<'a> Cluster<'a> {
     /// Records that a command has moved these nodes, whatever the plan says.
     pub(super) fn record_unplanned_move(&mut self, nodes: &[usize], to: Minor) {
         for &node in nodes {
-            if !self.is_carried_to(node, to) {
+            if !self.was_moved_early_to(node, to) {
                 self.members[node].moved.carried = Some(to);
             }
         }

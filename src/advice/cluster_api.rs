@@ -1,12 +1,12 @@
 //! The object in the management cluster of Cluster API that has the version of the control plane.
 
 use super::cluster::Cluster;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::script::Script;
 use crate::platforms::Procedure;
 
 /// Gives `{control-plane-object}` its value: the owner of the control plane's machines, or where to look it up.
-pub(super) fn name_control_plane_object(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script) {
+pub(super) fn name_control_plane_object(draft: &mut TaskDraft, cluster: &Cluster<'_>, script: &mut Script) {
     let machines = cluster
         .real_nodes()
         .filter(|&node| cluster.upgrader(node).procedure == Procedure::ClusterApi);

@@ -39,7 +39,7 @@ impl Conditions {
             ("excluded", nodes().any(|node| node.excluded)),
             (
                 "kube-proxy-everywhere",
-                !inventory.leaves_out(Resource::Nodes)
+                !inventory.may_have_unread(Resource::Nodes)
                     && linux().next().is_some()
                     && linux().all(|node| node.proxies.iter().any(is_standard)),
             ),
@@ -48,8 +48,8 @@ impl Conditions {
                 instances.any(|it| it.component == Component::CloudControllerManager),
             ),
         ]);
-        all.extend(etcd::conditions(cluster));
-        all.extend(kops::conditions(cluster));
+        all.extend(etcd::template_conditions(cluster));
+        all.extend(kops::template_conditions(cluster));
         all.extend(platforms::upgraders().filter_map(|it| Some((it.condition?, false))));
         all.extend(
             cluster
@@ -64,13 +64,13 @@ impl Conditions {
         self.0.insert(name, holds);
     }
 
-    pub(super) fn is(&self, name: &str) -> bool {
+    pub(super) fn is_set(&self, name: &str) -> bool {
         self.0.get(name) == Some(&true)
     }
 
     /// Whether the condition `name` holds. A name such as `1.31` holds for a task that goes `to` that minor or a later one.
     pub(super) fn holds(&self, name: &str, to: Minor) -> bool {
-        parse_minor(name).map_or_else(|| self.is(name), |minor| to >= minor)
+        parse_minor(name).map_or_else(|| self.is_set(name), |minor| to >= minor)
     }
 }
 

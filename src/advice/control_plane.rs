@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::hosts::Hosts;
 use super::model::{Subject, Task};
 use super::script::Script;
@@ -43,11 +43,11 @@ pub(super) fn hop_tasks(
             .control_plane_back
             .unwrap_or(&general::CONTROL_PLANE_BACK),
     };
-    let mut draft = Draft::new(row, Subject::ControlPlane, to);
+    let mut draft = TaskDraft::new(row, Subject::ControlPlane, to);
     draft.is_vendors_choice = cluster.vendor_chooses_patch(None);
     draft.words.push(("from", step.from.to_string()));
     if let Some(note) = cluster.platform.if_skipping.filter(|_| to > step.from.next()) {
-        draft.note(note, [("skipped", step.from.next().to_string())]);
+        draft.add_note(note, [("skipped", step.from.next().to_string())]);
     }
     let planned = cluster.indices_of(&step.nodes);
     let moved = moved_nodes(cluster, step, &planned);
@@ -62,7 +62,7 @@ pub(super) fn hop_tasks(
     if is_kubeadm && is_up {
         kubeadm::note_by_hand(&mut draft, cluster, step.to);
     }
-    procedure::complete_hop(&mut draft, cluster, script, step, &moved);
+    procedure::add_platform_details_to_hop(&mut draft, cluster, script, step, &moved);
     cluster.record_planned_move(&planned, step.to);
     cluster.record_unplanned_move(&moved, step.to);
     cluster.record_workload_move(&step.workloads, step.to);
@@ -79,7 +79,7 @@ pub(super) fn hop_tasks(
     let awaited: Vec<usize> = moved.iter().copied().filter(is_awaited).collect();
     let mut wait = wait_for_hop(cluster, script, step, &awaited);
     if !is_up && !cluster.platform.is_managed {
-        wait.settle();
+        wait.outlast_host_restart();
     }
     if !is_up {
         let hours = cluster.upgraders.iter().map(|it| it.rollback_hours);
@@ -87,7 +87,7 @@ pub(super) fn hop_tasks(
     }
     let tasks = if servers.is_empty() {
         draft.wait_for(wait);
-        vec![script.task(draft)]
+        vec![script.write_task_with_precautions(draft)]
     } else {
         let mut drafts = if is_kubeadm {
             kubeadm::server_drafts(cluster, script, step, &servers, wait)
@@ -109,7 +109,10 @@ pub(super) fn hop_tasks(
                 (step.from, step.to),
             )
         } else {
-            drafts.into_iter().map(|draft| script.task(draft)).collect()
+            drafts
+                .into_iter()
+                .map(|draft| script.write_task_with_precautions(draft))
+                .collect()
         }
     };
     // A step that only waits for the vendor's patch replaces nothing.
@@ -178,34 +181,34 @@ fn servers_in_order(cluster: &Cluster<'_>, moved: &[usize]) -> Vec<usize> {
     servers
 }
 
-/// One task for each server. The last one also waits for the `whole` step.
+/// One task for each server. The last one also has `wait_for_step`.
 fn server_drafts(
     cluster: &mut Cluster<'_>,
     script: &mut Script,
     step: &Step,
     servers: &[usize],
-    whole: Wait,
-) -> Vec<Draft> {
+    wait_for_step: Wait,
+) -> Vec<TaskDraft> {
     let row = server_row(cluster).unwrap_or(&general::HOST);
-    let mut whole = Some(whole);
+    let mut wait_for_step = Some(wait_for_step);
     let drafts = servers.iter().enumerate().map(|(place, &node)| {
         let own = cluster.node(node);
         let name = script.safe_name(&own.name);
-        let mut draft = Draft::new(row, Subject::Node(own.name.clone()), step.to);
+        let mut draft = TaskDraft::new(row, Subject::Node(own.name.clone()), step.to);
         let mut wait = Wait::default();
-        wait.add(&format!("node/{name}"), cluster.awaited_release(step.to));
+        wait.add_condition(&format!("node/{name}"), cluster.awaited_release(step.to));
         wait.names_excluded_host = own.excluded;
-        match whole.take_if(|_| place + 1 == servers.len()) {
-            Some(whole) => wait.join(whole),
+        match wait_for_step.take_if(|_| place + 1 == servers.len()) {
+            Some(wait_for_step) => wait.join(wait_for_step),
             None if own.has_apiserver => {
-                wait.add(
+                wait.add_condition(
                     &format!("control-plane,node/{name}"),
                     cluster.awaited_release(step.to),
                 );
             }
             None => {}
         }
-        wait.settle();
+        wait.outlast_host_restart();
         draft.wait_for(wait);
         draft.hosts = Some(Hosts::One(name));
         quorum::wait_for_other_hosts(&mut draft, (cluster, script), node, servers);
@@ -217,13 +220,13 @@ fn server_drafts(
 /// The wait for all that a hop moves.
 fn wait_for_hop(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: &[usize]) -> Wait {
     let mut wait = Wait::default();
-    wait.add("control-plane", cluster.awaited_release(step.to));
+    wait.add_condition("control-plane", cluster.awaited_release(step.to));
     wait.add_workloads((cluster, script), step);
     let has_reached =
         |node: usize| cluster.minor_of_node(node).is_some() && !cluster.is_short_of(node, step.to);
     if !nodes.is_empty() && cluster.judged_nodes().all(has_reached) {
         wait.nodes += nodes.len();
-        wait.add("nodes", cluster.awaited_release(step.to));
+        wait.add_condition("nodes", cluster.awaited_release(step.to));
     } else {
         wait.add_nodes((cluster, script), nodes, (step.from, step.to));
     }
@@ -232,7 +235,7 @@ fn wait_for_hop(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: 
 
 /// Adds what the platform and the upgraders say of this upgrade. `cluster` already shows its result.
 fn add_platform_notes(
-    draft: &mut Draft,
+    draft: &mut TaskDraft,
     cluster: &Cluster<'_>,
     script: &mut Script,
     step: &Step,
@@ -250,7 +253,7 @@ fn add_platform_notes(
 
 /// Adds the upgrader's note if the step has moved its nodes, or has left them behind.
 fn add_upgrader_note(
-    draft: &mut Draft,
+    draft: &mut TaskDraft,
     cluster: &Cluster<'_>,
     script: &mut Script,
     upgrader: &Upgrader,
@@ -268,9 +271,9 @@ fn add_upgrader_note(
             .collect(),
     };
     nodes.retain(|&node| cluster.upgrader(node) == upgrader);
-    let unpooled = selector::unpooled(&cluster.inventory.nodes);
+    let name_for_no_pool = selector::name_for_no_pool(&cluster.inventory.nodes);
     let pools: BTreeSet<&str> = (cluster.split_by_pool(&nodes).iter())
-        .map(|own| cluster.node(own[0]).pool.as_deref().unwrap_or(unpooled))
+        .map(|own| cluster.node(own[0]).pool.as_deref().unwrap_or(name_for_no_pool))
         .collect();
     if pools.is_empty() {
         return;
@@ -315,14 +318,16 @@ pub(super) fn component_tasks(cluster: &mut Cluster<'_>, script: &mut Script, st
         _ => &general::COMPONENT,
     };
     let name = step.component.map(Component::name);
-    let mut draft = Draft::new(
+    let mut draft = TaskDraft::new(
         row,
         name.map_or(Subject::ControlPlane, Subject::Component),
         step.to,
     );
     draft.is_by_minor = !is_own;
     if step.component == Some(Component::CloudControllerManager) {
-        draft.notes.extend(cluster.inventory.cloud_manager.if_pinned());
+        draft
+            .notes
+            .extend(cluster.inventory.cloud_manager.instruction_if_pinned());
     }
     draft.is_vendors_choice = cluster.vendor_chooses_patch(None);
     let component = name.unwrap_or("kube-controller-manager and kube-scheduler");
@@ -340,10 +345,10 @@ pub(super) fn component_tasks(cluster: &mut Cluster<'_>, script: &mut Script, st
         } else {
             step.to.into()
         };
-        wait.add(name.unwrap_or("control-plane"), release);
+        wait.add_condition(name.unwrap_or("control-plane"), release);
     }
     if is_kubeadm && !repairs {
-        wait.settle();
+        wait.outlast_host_restart();
     }
     draft.wait_for(wait);
     if is_kubeadm && repairs && !is_repaired {
@@ -352,7 +357,7 @@ pub(super) fn component_tasks(cluster: &mut Cluster<'_>, script: &mut Script, st
     if step.kind == StepKind::Emulation {
         cluster.control_plane = step.to;
     }
-    vec![script.task(draft)]
+    vec![script.write_task_with_precautions(draft)]
 }
 
 /// The tasks that finish a control plane step by the command that began it, which moves both managers and kube-proxy;
@@ -366,7 +371,7 @@ fn repeat_interrupted_upgrade(
     // The command does not move a cloud-controller-manager.
     let instances = cluster.inventory.instances.iter();
     for instance in instances.filter(|it| it.judged && it.component != Component::CloudControllerManager) {
-        wait.add(instance.component.name(), cluster.awaited_release(step.to));
+        wait.add_condition(instance.component.name(), cluster.awaited_release(step.to));
     }
     wait.add_workloads((cluster, script), step);
     let tasks = if kubeadm::manages_control_plane(cluster) {
@@ -381,12 +386,12 @@ fn repeat_interrupted_upgrade(
         )
     } else if cluster.platform.habits.sets_one_version && !cluster.would_downgrade_control_plane(step.to) {
         let row = cluster.platform.control_plane;
-        let mut draft = Draft::new(row, Subject::ControlPlane, step.to);
+        let mut draft = TaskDraft::new(row, Subject::ControlPlane, step.to);
         draft.newest = newest_release_set_by(cluster, row, step.to);
-        procedure::complete_repetition(&mut draft, cluster, script);
+        procedure::add_platform_details_to_repeated_hop(&mut draft, cluster, script);
         cluster.record_unplanned_move(&moved_nodes(cluster, step, &[]), step.to);
         draft.wait_for(wait);
-        vec![script.task(draft)]
+        vec![script.write_task_with_precautions(draft)]
     } else {
         return None;
     };

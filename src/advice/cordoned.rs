@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::hosts::Hosts;
 use super::model::{Subject, Task};
 use super::script::Script;
@@ -64,11 +64,11 @@ pub(super) fn tasks_before_steps(cluster: &Cluster<'_>, script: &mut Script) -> 
         .collect();
     let mut tasks = Vec::new();
     if !too_new.is_empty() {
-        let mut draft = Draft::new(&general::CORDON_TOO_NEW, Subject::Cluster, cluster.control_plane);
+        let mut draft = TaskDraft::new(&general::CORDON_TOO_NEW, Subject::Cluster, cluster.control_plane);
         draft
             .words
             .push(("nodes", script.name_list(cluster, &Vec::from_iter(too_new))));
-        tasks.push(script.task(draft));
+        tasks.push(script.write_task_with_precautions(draft));
     }
     tasks.extend(uncordon_tasks(cluster, script, &others, oldest));
     tasks
@@ -89,12 +89,12 @@ pub(super) fn tasks_after_step(cluster: &Cluster<'_>, script: &mut Script, step:
             StepKind::Emulation => " and emulates no older version",
             _ => "",
         };
-        let mut draft = Draft::new(&general::NO_LONGER_TOO_NEW, Subject::Cluster, step.to);
+        let mut draft = TaskDraft::new(&general::NO_LONGER_TOO_NEW, Subject::Cluster, step.to);
         draft.words = vec![
             ("nodes", script.name_list(cluster, &others)),
             ("unemulated", unemulated.to_owned()),
         ];
-        tasks.push(script.task(draft));
+        tasks.push(script.write_task_with_precautions(draft));
     }
     tasks
 }
@@ -132,26 +132,26 @@ pub(super) fn uncordon_one_task(cluster: &Cluster<'_>, script: &mut Script, node
         Some(minor) => (&general::UNCORDON, minor),
         None => (&general::UNCORDON_UNREAD, cluster.control_plane),
     };
-    let mut draft = Draft::new(row, Subject::Node(own.name.clone()), minor);
+    let mut draft = TaskDraft::new(row, Subject::Node(own.name.clone()), minor);
     let name = script.safe_name(&own.name);
     let mut wait = Wait::default();
     wait.add_host(cluster, (node, &name), minor);
     draft.wait_for(wait);
     draft.words.push(("host", name.clone()));
     draft.hosts = Some(Hosts::One(name));
-    script.task(draft)
+    script.write_task_with_precautions(draft)
 }
 
 /// The single checkbox that uncordons hosts, if there are too many to name. `oldest` is the oldest kube-apiserver at its
 /// place, if that was read.
 pub(super) fn uncordon_many_task(cluster: &Cluster<'_>, script: &mut Script, oldest: Option<Minor>) -> Task {
-    let mut draft = Draft::new(&general::UNCORDON_MANY, Subject::Cluster, cluster.control_plane);
+    let mut draft = TaskDraft::new(&general::UNCORDON_MANY, Subject::Cluster, cluster.control_plane);
     if let Some(oldest) = oldest
         && cluster
             .real_nodes()
             .any(|node| stays_cordoned(cluster, node, oldest))
     {
-        draft.note(general::BUT_NOT_TOO_NEW, [("oldest", oldest.to_string())]);
+        draft.add_note(general::BUT_NOT_TOO_NEW, [("oldest", oldest.to_string())]);
     }
-    script.task(draft)
+    script.write_task_with_precautions(draft)
 }

@@ -57,7 +57,7 @@ impl Deadlines<'_> {
         };
         let (reason, needed_before) = self.reason_and_deadline(cluster, nodes, &versions);
         PoolMove {
-            pool: cluster.step_pool(nodes),
+            pool: cluster.shared_pool_summary(nodes),
             lowest: minors.first().copied().unwrap_or(unmoved),
             highest: minors.last().copied().unwrap_or(unmoved),
             to: step.to,
@@ -76,7 +76,7 @@ impl Deadlines<'_> {
             if let Some(kubelet) = kubelet.filter(|_| !is_update) {
                 versions.moving.insert((kubelet, Component::Kubelet));
             }
-            for (workload, proxy) in cluster.proxies(node) {
+            for (workload, proxy) in cluster.planned_kube_proxies(node) {
                 let moves = workload.map_or(!is_update, |own| is_update && self.step.workloads.contains(own));
                 if moves {
                     versions.moving.insert((proxy, Component::KubeProxy));
@@ -218,7 +218,7 @@ impl Deadlines<'_> {
             Some(later) => Reason::MakesWay { step: later.number },
             _ if own().any(|node| carried.is_part_of_step(node)) => Reason::FinishHop,
             // They only move with the rest of their pool.
-            _ if !own().any(|node| self.rest.includes(&node.name)) => Reason::Target {
+            _ if !own().any(|node| self.rest.goal_includes_node(&node.name)) => Reason::Target {
                 target: self.rest.goal.minor(),
             },
             _ => Reason::Rollout,

@@ -17,7 +17,7 @@ pub(super) enum Uncordons {
 }
 
 /// A task before its text is written.
-pub(super) struct Draft {
+pub(super) struct TaskDraft {
     pub(super) row: &'static Row,
     pub(super) subject: Subject,
     pub(super) moves: Option<PoolMove>,
@@ -51,7 +51,7 @@ pub(super) struct Draft {
     pub(super) previewed: Option<Hosts>,
 }
 
-impl Draft {
+impl TaskDraft {
     pub(super) fn new(row: &'static Row, subject: Subject, to: Minor) -> Self {
         Self {
             row,
@@ -77,7 +77,7 @@ impl Draft {
     }
 
     /// A draft of `row` with the words of this one, for a checkbox before or after it.
-    pub(super) fn companion(&self, row: &'static Row) -> Self {
+    pub(super) fn companion_with_same_placeholders(&self, row: &'static Row) -> Self {
         Self {
             words: self.words.clone(),
             newest: self.newest,
@@ -90,13 +90,17 @@ impl Draft {
         if wait.may_end_early {
             self.notes.push(general::WAIT_MAY_END_EARLY);
         } else if let Some(release) = wait.of_others {
-            self.note(general::WAIT_OF_OTHERS, [("awaited", release.to_string())]);
+            self.add_note(general::WAIT_OF_OTHERS, [("awaited", release.to_string())]);
         }
         self.wait = wait;
     }
 
     /// Adds a note and the values of its words.
-    pub(super) fn note<const N: usize>(&mut self, note: &'static str, words: [(&'static str, String); N]) {
+    pub(super) fn add_note<const N: usize>(
+        &mut self,
+        note: &'static str,
+        words: [(&'static str, String); N],
+    ) {
         self.notes.push(note);
         self.words.extend(words);
     }

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::kubeadm;
 use super::model::{Subject, Task};
 use super::script::Script;
@@ -37,7 +37,7 @@ pub(crate) type EtcdPatches = Vec<(&'static EtcdUpgrade, EtcdPatchBy)>;
 /// The tasks of the `hosts` that run `kubeadm upgrade` from one minor to another, with the checkboxes for etcd before and
 /// after them.
 pub(super) fn tasks_with_etcd_checks(
-    hosts: Vec<Draft>,
+    hosts: Vec<TaskDraft>,
     skips_a_host: bool,
     cluster: &mut Cluster<'_>,
     script: &mut Script,
@@ -60,7 +60,7 @@ pub(super) fn tasks_with_etcd_checks(
             if let EtcdPatchBy::TagBefore(minor) = by
                 && is_seen_to_lack_patch(cluster, step)
             {
-                preview.note(PATCH_BEFORE, [("before", minor.to_string())]);
+                preview.add_note(PATCH_BEFORE, [("before", minor.to_string())]);
             }
             preview
                 .notes
@@ -84,7 +84,7 @@ pub(super) fn tasks_with_etcd_checks(
     // A remedy for etcd runs `kubeadm upgrade` too, so what that command needs comes first.
     let mut tasks = hosts.first().map_or_default(|first| script.new_previews(first));
     let all = before.into_iter().chain(hosts).chain(after);
-    tasks.extend(all.map(|draft| script.task(draft)));
+    tasks.extend(all.map(|draft| script.write_task_with_precautions(draft)));
     tasks
 }
 
@@ -96,17 +96,17 @@ pub(super) fn leftover_tag_task(cluster: &Cluster<'_>, script: &mut Script) -> O
     let is_in_step =
         cluster.keeps_etcd_tag || cluster.last_kubeadm.is_some() && may_lack_patch(cluster, step);
     (kubeadm::manages_control_plane(cluster) && runs_older_etcd_minor(cluster, step) && !is_in_step)
-        .then(|| script.task(etcd_draft(&REMOVE_TAG, step, cluster.control_plane)))
+        .then(|| script.write_task_with_precautions(etcd_draft(&REMOVE_TAG, step, cluster.control_plane)))
 }
 
 /// The check for etcd's experimental flags, if kubeadm takes the control plane `to` a minor whose etcd refuses them.
-pub(super) fn flags_check(cluster: &Cluster<'_>, to: Minor) -> Option<&'static str> {
+pub(super) fn experimental_flags_check(cluster: &Cluster<'_>, to: Minor) -> Option<&'static str> {
     (kubeadm::manages_control_plane(cluster) && to.number() >= EXPERIMENTAL_FLAGS.minor)
         .then_some(EXPERIMENTAL_FLAGS.text)
 }
 
 /// The conditions about etcd that templates may name, on any platform, each with whether it holds.
-pub(super) fn conditions(cluster: &Cluster<'_>) -> [(&'static str, bool); 6] {
+pub(super) fn template_conditions(cluster: &Cluster<'_>) -> [(&'static str, bool); 6] {
     let (inventory, pods) = (cluster.inventory, &cluster.inventory.details.static_pods);
     let oldest = pods
         .oldest_etcd()
@@ -175,10 +175,10 @@ fn runs_older_etcd_minor(cluster: &Cluster<'_>, step: &Step) -> bool {
     oldest.is_some_and(|it| (it.major, it.minor) <= (needs.major, needs.minor))
 }
 
-fn etcd_draft(row: &'static Row, step: &Step, to: Minor) -> Draft {
-    Draft {
+fn etcd_draft(row: &'static Row, step: &Step, to: Minor) -> TaskDraft {
+    TaskDraft {
         words: vec![("etcd", step.upgrade.needs.to_string())],
         ending: MEMBERS,
-        ..Draft::new(row, Subject::ControlPlane, to)
+        ..TaskDraft::new(row, Subject::ControlPlane, to)
     }
 }

@@ -1,7 +1,7 @@
 //! Fargate, where a new pod gets a new node of the control plane's version. So no such node can go back first.
 
 use super::cluster::Cluster;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::model::{Subject, Task};
 use super::script::Script;
 use super::selection::MOST_NAMES;
@@ -12,7 +12,7 @@ use crate::platforms::eks;
 /// Gives the `grep` that lists Fargate pods the names of these nodes. It gets their prefix if they have new names, or are
 /// many and no other node has it.
 pub(super) fn add_node_patterns(
-    draft: &mut Draft,
+    draft: &mut TaskDraft,
     cluster: &Cluster<'_>,
     script: &mut Script,
     nodes: &[usize],
@@ -49,11 +49,11 @@ pub(super) fn add_stop_and_start_tasks(
     cluster.record_unplanned_move(&newer, hop.to);
     let mut wait = Wait::default();
     wait.add_nodes((cluster, script), &newer, (hop.from, hop.to));
-    let mut start = Draft::new(&eks::FARGATE_START, Subject::Fargate, hop.to);
+    let mut start = TaskDraft::new(&eks::FARGATE_START, Subject::Fargate, hop.to);
     start.wait_for(wait);
     tasks.insert(
         0,
-        script.task(Draft::new(&eks::FARGATE_STOP, Subject::Fargate, hop.to)),
+        script.write_task_with_precautions(TaskDraft::new(&eks::FARGATE_STOP, Subject::Fargate, hop.to)),
     );
-    tasks.push(script.task(start));
+    tasks.push(script.write_task_with_precautions(start));
 }

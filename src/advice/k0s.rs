@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
 use super::cordoned;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::script::Script;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
@@ -19,7 +19,7 @@ const MOST_HOST_NAMES: usize = 5;
 const KUBELET_CONFIG: Minor = Minor::new(25);
 
 /// Names the controllers and workers that are behind the newest controller today, and those that would skip a minor.
-pub(super) fn note_left_out_hosts(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script) {
+pub(super) fn note_left_out_hosts(draft: &mut TaskDraft, cluster: &Cluster<'_>, script: &mut Script) {
     let inventory = cluster.inventory;
     let newest = Running::apiservers(inventory).map(|it| it.release).max();
     let Some(newest) = newest else {
@@ -50,7 +50,7 @@ pub(super) fn note_left_out_hosts(draft: &mut Draft, cluster: &Cluster<'_>, scri
             ""
         };
         if !names.is_empty() {
-            draft.note(note, [(word, names.join(", ") + others)]);
+            draft.add_note(note, [(word, names.join(", ") + others)]);
         }
     }
     let previous = draft.to.older_by(1);
@@ -69,7 +69,7 @@ pub(super) fn note_left_out_hosts(draft: &mut Draft, cluster: &Cluster<'_>, scri
 
 /// Names the workers that are too new until this hop, if its command drains others before they could be uncordoned.
 pub(super) fn note_too_new_workers(
-    draft: &mut Draft,
+    draft: &mut TaskDraft,
     (cluster, script): (&Cluster<'_>, &mut Script),
     step: &Step,
     moved: &[usize],
@@ -77,7 +77,7 @@ pub(super) fn note_too_new_workers(
     let too_new = cordoned::workers_too_new_until(cluster, step);
     let is_other_worker = |node: &usize| !cluster.is_server(*node) && !too_new.contains(node);
     if !too_new.is_empty() && moved.iter().any(is_other_worker) {
-        draft.note(
+        draft.add_note(
             k0s::DRAINS_AT_ONCE,
             [("too-new", script.name_list(cluster, &too_new))],
         );
@@ -85,7 +85,7 @@ pub(super) fn note_too_new_workers(
 }
 
 /// Warns that a worker which the operator upgrades by hand, to a minor below the controllers', needs that minor's ConfigMap.
-pub(super) fn warn_of_worker_config(draft: &mut Draft, cluster: &Cluster<'_>) {
+pub(super) fn warn_of_worker_config(draft: &mut TaskDraft, cluster: &Cluster<'_>) {
     if cluster.platform.procedure == Procedure::K0s
         && draft.row.is_by_host()
         && cluster.would_downgrade_control_plane(draft.to)

@@ -4,7 +4,7 @@ use super::cluster::Cluster;
 use crate::platforms::kops;
 
 /// The name of each dropped system, with whether a node runs it, and `dropped-system`, which holds if a node runs any.
-pub(super) fn conditions(cluster: &Cluster<'_>) -> impl Iterator<Item = (&'static str, bool)> {
+pub(super) fn template_conditions(cluster: &Cluster<'_>) -> impl Iterator<Item = (&'static str, bool)> {
     let dropped = || {
         cluster
             .real_nodes()

@@ -2,7 +2,7 @@
 
 use super::cluster::Cluster;
 use super::deadline::Deadlines;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::model::{Subject, Task};
 use super::script::Script;
 use super::wait::Wait;
@@ -25,14 +25,14 @@ pub(super) fn update_task(
     let name = step
         .workload()
         .map_or_else(|| "kube-proxy".to_owned(), ToString::to_string);
-    let mut draft = Draft::new(update_row(cluster, step, nodes), Subject::Workload(name), to);
+    let mut draft = TaskDraft::new(update_row(cluster, step, nodes), Subject::Workload(name), to);
     draft.is_by_minor = true;
     draft.newest = release::newest_of_minor(cluster.control_plane_releases(), to);
     draft.moves = Some(deadlines.pool_move(cluster, nodes));
     draft
         .words
         .push(("control-plane", cluster.control_plane.to_string()));
-    procedure::complete_kube_proxy(&mut draft, script);
+    procedure::add_platform_details_to_kube_proxy_task(&mut draft, script);
     let mut replaced = Vec::new();
     let is_up = cluster.direction == Direction::Up;
     if is_up
@@ -50,7 +50,7 @@ pub(super) fn update_task(
             ("workload", format!("daemonset/{}", script.safe_name(name))),
             (
                 "container",
-                script.safe_name(cluster.inventory.details.proxy_container(name)),
+                script.safe_name(cluster.inventory.details.proxy_container_name(name)),
             ),
             ("repository", script.safe_name(repository)),
         ]);
@@ -66,7 +66,7 @@ pub(super) fn update_task(
             let others = others
                 .map(|node| format!("node/{}", script.safe_name(node)))
                 .collect();
-            wait.add_excluding(
+            wait.add_condition_excluding(
                 &format!("daemonset/{}", script.safe_name(name)),
                 others,
                 to.into(),
@@ -75,7 +75,7 @@ pub(super) fn update_task(
         None => wait.add_kube_proxies((cluster, script), nodes, to),
     }
     draft.wait_for(wait);
-    (script.task(draft), replaced)
+    (script.write_task_with_precautions(draft), replaced)
 }
 
 /// The nodes that a wait for the DaemonSet `name` must leave out. It names no namespace, so it would also wait for one of

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::cluster::Cluster;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::hosts::Hosts;
 use super::model::{Subject, Task};
 use super::script::Script;
@@ -57,7 +57,7 @@ fn why_by_hand(cluster: &Cluster<'_>, to: Minor) -> Option<ByHand> {
 
 /// Adds to the instruction for a control plane step why it has no commands of kubeadm, if it has none, and the precautions
 /// of the commands that the note names.
-pub(super) fn note_by_hand(draft: &mut Draft, cluster: &Cluster<'_>, to: Minor) {
+pub(super) fn note_by_hand(draft: &mut TaskDraft, cluster: &Cluster<'_>, to: Minor) {
     match why_by_hand(cluster, to) {
         Some(ByHand::WouldGoBack) => draft.notes.push(kubeadm::WOULD_GO_BACK),
         Some(ByHand::VendorsBuild) => {
@@ -115,20 +115,20 @@ fn apiserver_minors_by_node(cluster: &Cluster<'_>) -> BTreeMap<usize, Option<Min
         .collect()
 }
 
-/// One task for each server. The last one also waits for the `whole` step.
+/// One task for each server. The last one also has `wait_for_step`.
 pub(super) fn server_drafts(
     cluster: &mut Cluster<'_>,
     script: &mut Script,
     step: &Step,
     servers: &[usize],
-    whole: Wait,
-) -> Vec<Draft> {
+    wait_for_step: Wait,
+) -> Vec<TaskDraft> {
     // Any lower patch would take a pod back.
     let newest = release::newest_of_minor(cluster.control_plane_releases(), step.to);
     let has_arrived = |it: &Instance| it.binary() == Some(step.to) && !cluster.lacks_patch(it);
     let has_begun = control_plane_instances(cluster).any(has_arrived);
     let mut drafts = Vec::new();
-    let mut whole = Some(whole);
+    let mut wait_for_step = Some(wait_for_step);
     for (place, &node) in servers.iter().enumerate() {
         // The pods do not show whether an earlier `apply` has ended, so every list of servers begins with one.
         let applies = place == 0;
@@ -139,31 +139,31 @@ pub(super) fn server_drafts(
         };
         let own = cluster.node(node);
         let name = script.safe_name(&own.name);
-        let mut draft = Draft::new(row, Subject::Node(own.name.clone()), step.to);
+        let mut draft = TaskDraft::new(row, Subject::Node(own.name.clone()), step.to);
         draft.newest = newest;
-        draft.packages = cluster.packages(node);
+        draft.packages = cluster.package_manager_of(node);
         if draft.packages.is_none() {
-            draft.note(kubeadm::INSTALL_BY_HAND, []);
+            draft.add_note(kubeadm::INSTALL_BY_HAND, []);
         }
         if applies && has_begun {
-            draft.note(kubeadm::UNDER_WAY, []);
+            draft.add_note(kubeadm::UNDER_WAY, []);
         }
         if applies {
-            note_refusal(&mut draft, cluster, script, step);
+            note_refusal_of_old_kubelets(&mut draft, cluster, script, step);
             draft.preparation = (!cluster.is_patching).then_some(&kubeadm::SWITCH_REPOSITORY);
             draft.words.push(("hosts", script.name_list(cluster, servers)));
         }
         let mut wait = Wait::default();
-        if let Some(whole) = whole.take_if(|_| place + 1 == servers.len()) {
-            wait.join(whole);
+        if let Some(wait_for_step) = wait_for_step.take_if(|_| place + 1 == servers.len()) {
+            wait.join(wait_for_step);
         } else {
             wait.names_excluded_host = own.excluded;
-            wait.add(
+            wait.add_condition(
                 &format!("control-plane,node/{name}"),
                 cluster.awaited_release(step.to),
             );
         }
-        wait.settle();
+        wait.outlast_host_restart();
         draft.wait_for(wait);
         draft.hosts = Some(Hosts::One(name));
         quorum::wait_for_other_hosts(&mut draft, (cluster, script), node, servers);
@@ -175,14 +175,19 @@ pub(super) fn server_drafts(
 
 /// Adds a note if `kubeadm upgrade apply` would refuse a kubelet that is too old at this point, which it also does at the
 /// version that runs. See `detectTooOldKubelets` in cmd/kubeadm/app/phases/upgrade/policy.go of Kubernetes.
-fn note_refusal(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &Step) {
+fn note_refusal_of_old_kubelets(
+    draft: &mut TaskDraft,
+    cluster: &Cluster<'_>,
+    script: &mut Script,
+    step: &Step,
+) {
     let is_strict = step.to <= LAST_STRICT_MINOR;
     if is_strict && step.kind == StepKind::Hop && step.from < step.to {
         if cluster
             .real_nodes()
             .any(|node| cluster.is_short_of(node, step.from))
         {
-            draft.note(kubeadm::REFUSES_OLD_KUBELETS, [("from", step.from.to_string())]);
+            draft.add_note(kubeadm::REFUSES_OLD_KUBELETS, [("from", step.from.to_string())]);
         }
         return;
     }
@@ -198,7 +203,7 @@ fn note_refusal(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, s
     ] {
         if !nodes.is_empty() {
             let names = script.name_list(cluster, &nodes);
-            draft.note(note, [("oldest", oldest.to_string()), (word, names)]);
+            draft.add_note(note, [("oldest", oldest.to_string()), (word, names)]);
         }
     }
 }
@@ -206,7 +211,7 @@ fn note_refusal(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, s
 /// Gives `kubeadm upgrade diff` its hosts, and the version that they run. Where a manager of an older minor is left, the
 /// host has the new kubeadm, which would show its own defaults as if they were edits.
 fn prepare_manifest_diff(
-    draft: &mut Draft,
+    draft: &mut TaskDraft,
     cluster: &Cluster<'_>,
     script: &mut Script,
     step: &Step,
@@ -232,7 +237,7 @@ fn prepare_manifest_diff(
 
 /// The check that the last upgrade has finished, with the control plane's minor of today. `None` unless kube-proxy alone
 /// shows that `apply` may have stopped before its end.
-pub(super) fn unfinished_check(cluster: &Cluster<'_>) -> Option<(&'static str, Minor)> {
+pub(super) fn unfinished_upgrade_check(cluster: &Cluster<'_>) -> Option<(&'static str, Minor)> {
     let minors: BTreeSet<Minor> = control_plane_instances(cluster)
         .filter_map(Instance::effective)
         .collect();
@@ -256,8 +261,8 @@ pub(super) fn kubelet_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'st
     if cluster.static_proxy_minors(node).next().is_some() {
         return &general::HOST;
     }
-    let has_packages = cluster.packages(node).is_some();
-    let is_in_place = to == cluster.control_plane && cluster.is_one_step_from(node, to);
+    let has_packages = cluster.package_manager_of(node).is_some();
+    let is_in_place = to == cluster.control_plane && cluster.is_one_minor_or_patch_below(node, to);
     match (cluster.is_server(node), is_in_place, has_packages) {
         (true, _, true) => &kubeadm::KUBELET,
         (true, _, false) => &general::HOST,
@@ -269,12 +274,12 @@ pub(super) fn kubelet_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'st
 }
 
 /// Adds the notes for the task that moves the kubelets of these hosts.
-pub(super) fn add_node_notes(draft: &mut Draft, cluster: &Cluster<'_>, nodes: &[usize]) {
+pub(super) fn add_node_notes(draft: &mut TaskDraft, cluster: &Cluster<'_>, nodes: &[usize]) {
     let (first, is_up) = (nodes[0], cluster.direction == Direction::Up);
     if is_up && cluster.is_server(first) && cluster.last_kubeadm != Some(draft.to) {
         draft.notes.push(kubeadm::INTERRUPTED);
         let installs_packages = draft.row.is_by_host()
-            && cluster.packages(first).is_some()
+            && cluster.package_manager_of(first).is_some()
             && cluster.static_proxy_minors(first).next().is_none();
         draft
             .notes
@@ -282,17 +287,17 @@ pub(super) fn add_node_notes(draft: &mut Draft, cluster: &Cluster<'_>, nodes: &[
     }
     // `--lockstep` helps only nodes at the minor of the control plane.
     if draft.row.renames_nodes
-        && cluster.is_level_today(nodes)
+        && cluster.are_at_todays_control_plane_minor(nodes)
         && !nodes.iter().any(|&node| cluster.is_replaced(node))
     {
-        draft.note(kubeadm::IN_PLACE, []);
+        draft.add_note(kubeadm::IN_PLACE, []);
     }
 }
 
 /// The dry run of a rollback with kubeadm. A vendor's build has other version strings, so it gets no command.
 pub(super) fn rollback_dry_run(cluster: &Cluster<'_>, script: &mut Script) -> Task {
     let to = cluster.control_plane;
-    let mut draft = Draft::new(&kubeadm::TRY_BACK, Subject::Cluster, to);
+    let mut draft = TaskDraft::new(&kubeadm::TRY_BACK, Subject::Cluster, to);
     let MinorNote { minor, text } = kubeadm::CRI_SOCKET;
     draft.notes.extend((to.number() == minor).then_some(text));
     let is_host = |&node: &usize| cluster.node(node).has_apiserver && manages_node(cluster, node);
@@ -302,5 +307,5 @@ pub(super) fn rollback_dry_run(cluster: &Cluster<'_>, script: &mut Script) -> Ta
             .push(("host", script.safe_name(&cluster.node(node).name)));
         draft.ending = kubeadm::TRY_BACK_ON_HOST;
     }
-    script.task(draft)
+    script.write_task_with_precautions(draft)
 }

@@ -2,7 +2,7 @@
 //! leaves.
 
 use super::cluster::Cluster;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::etcd::EtcdPatchBy;
 use super::script::Script;
 use super::shell;
@@ -14,8 +14,8 @@ use crate::run_flags::Flag;
 
 /// Limits the play to these workers, and names those that it takes over more than one minor. Their group stands for them
 /// only if it is known to hold no other.
-pub(super) fn limit_play(
-    draft: &mut Draft,
+pub(super) fn limit_ansible_play_to_nodes(
+    draft: &mut TaskDraft,
     (cluster, script): (&Cluster<'_>, &mut Script),
     nodes: &[usize],
     has_rollout: bool,
@@ -27,7 +27,7 @@ pub(super) fn limit_play(
             .is_some_and(|own| own.next() < draft.to)
     });
     if !skipping.is_empty() {
-        draft.note(
+        draft.add_note(
             kubespray::SKIPS_RELEASE,
             [("skipping", script.name_list(cluster, &skipping))],
         );
@@ -46,7 +46,7 @@ pub(super) fn limit_play(
         let names = nodes
             .iter()
             .map(|&node| script.safe_name(&cluster.node(node).name));
-        draft.note(kubespray::NAMES, [("limit", shell::comma_list(names))]);
+        draft.add_note(kubespray::NAMES, [("limit", shell::comma_list(names))]);
     }
 }
 
@@ -59,7 +59,7 @@ pub(super) fn last_play_reminder(script: &Script) -> Option<&'static str> {
 
 /// Records the upgrade of etcd if this hop brings its next minor. A risk covers the members that run as pods, and other
 /// members get a note.
-pub(super) fn note_etcd_upgrade(draft: &mut Draft, cluster: &mut Cluster<'_>, hop: &Step) {
+pub(super) fn note_etcd_upgrade(draft: &mut TaskDraft, cluster: &mut Cluster<'_>, hop: &Step) {
     let (minor, upgrade) = kubespray::ETCD;
     if hop.from.number() < minor && minor <= hop.to.number() {
         cluster

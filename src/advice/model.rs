@@ -188,7 +188,7 @@ impl StepAdvice {
     }
 
     /// The name of the platform, if it accepts a rollback of this step but does not support one.
-    pub(crate) fn without_downgrade(&self) -> Option<&'static str> {
+    pub(crate) fn platform_not_supporting_rollback(&self) -> Option<&'static str> {
         self.without_downgrade
     }
 
@@ -304,7 +304,7 @@ impl PoolMove {
 pub struct Replaced {
     pub(super) pools: Vec<StepPool>,
     /// The name for the nodes without a pool.
-    pub(crate) unpooled: &'static str,
+    pub(crate) name_for_no_pool: &'static str,
     pub(super) keeps: Keeps,
 }
 
@@ -377,7 +377,7 @@ impl Task {
         std::mem::take(&mut self.previews).into_iter().chain([self])
     }
 
-    pub(super) fn blocks(&self) -> impl Iterator<Item = &str> {
+    pub(super) fn shell_blocks(&self) -> impl Iterator<Item = &str> {
         self.parts.iter().filter_map(|part| match part {
             Part::Block(block) => Some(block.as_str()),
             Part::Instruction(_) => None,

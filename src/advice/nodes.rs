@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::batch::Batch;
+use super::batch::NodeBatch;
 use super::cluster::{Cluster, split_by_key};
 use super::deadline::Deadlines;
-use super::draft::{Draft, Uncordons};
+use super::draft::{TaskDraft, Uncordons};
 use super::hosts::Hosts;
 use super::model::{Subject, Task};
 use super::script::Script;
@@ -28,7 +28,7 @@ pub(super) fn node_tasks(
     let to = deadlines.step.to;
     let for_all = talos::row_for_all_kubelets(cluster, nodes, to);
     let row_of = |cluster: &Cluster<'_>, node| match cluster.direction {
-        _ if cluster.is_carried_to(node, to) => &general::ONLY_WAIT,
+        _ if cluster.was_moved_early_to(node, to) => &general::ONLY_WAIT,
         _ if let Some(row) = for_all
             && talos::manages_node(cluster, node) =>
         {
@@ -44,7 +44,7 @@ pub(super) fn node_tasks(
             && row_of(cluster, node).reach == Reach::DrainedHosts
             && !cluster.node(node).is_leaving()
     };
-    let leaders = role_leaders(cluster, nodes, to);
+    let leaders = leader_by_node_of_role(cluster, nodes, to);
     let mut parts = split_by_key(nodes, |node| {
         let node = leaders.get(&node).copied().unwrap_or(node);
         let (own, row) = (cluster.node(node), row_of(cluster, node));
@@ -53,7 +53,8 @@ pub(super) fn node_tasks(
         let is_server = (is_by_host || is_back) && cluster.is_server(node);
         let alone = (is_server || is_cordoned(cluster, node) && !are_many).then_some(node);
         let host = is_by_host.then(|| (own.cordoned, is_cordoned(cluster, node), own.ready == Some(false)));
-        let packages = (is_by_host && kubeadm::manages_node(cluster, node)).then(|| cluster.packages(node));
+        let packages =
+            (is_by_host && kubeadm::manages_node(cluster, node)).then(|| cluster.package_manager_of(node));
         let upgrader = (cluster.upgrader(node), cluster.group_name(node));
         // A query finds the hosts of a patch by the version that they run.
         let patch = own
@@ -126,12 +127,12 @@ pub(super) fn node_tasks(
 }
 
 /// Maps each node that a command for a whole role replaces in this step to the node whose task has that command.
-fn role_leaders(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> BTreeMap<usize, usize> {
+fn leader_by_node_of_role(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> BTreeMap<usize, usize> {
     let mut leaders = BTreeMap::new();
     for &node in nodes {
-        let batch = Batch::of(cluster, node);
-        let is_by_role = matches!(batch, Batch::Role(_)) && cluster.direction == Direction::Up;
-        if is_by_role && !cluster.is_carried_to(node, to) && !leaders.contains_key(&node) {
+        let batch = NodeBatch::of(cluster, node);
+        let is_by_role = matches!(batch, NodeBatch::Role(_)) && cluster.direction == Direction::Up;
+        if is_by_role && !cluster.was_moved_early_to(node, to) && !leaders.contains_key(&node) {
             leaders.extend(
                 batch
                     .members(cluster, node)
@@ -228,7 +229,7 @@ fn task_for_row(
     } else {
         Subject::Pool
     };
-    let mut draft = Draft::new(row, subject, to);
+    let mut draft = TaskDraft::new(row, subject, to);
     draft.newest = newest_release_set_by(cluster, row, first, to);
     draft.is_vendors_choice = cluster.vendor_chooses_patch(Some(first));
     draft
@@ -244,13 +245,13 @@ fn task_for_row(
         k0s::warn_of_worker_config(&mut draft, cluster);
     }
     if to != planned {
-        draft.note(general::ALWAYS_LATEST, [("planned", planned.to_string())]);
+        draft.add_note(general::ALWAYS_LATEST, [("planned", planned.to_string())]);
     }
     if let Some(note) = row.if_crossing
         && moves.lowest.number() < note.minor
         && note.minor <= to.number()
     {
-        draft.note(note.text, []);
+        draft.add_note(note.text, []);
     }
     let has_rollout = deadlines.rest.has_rollout;
     if row.is_by_host() {
@@ -268,7 +269,7 @@ fn task_for_row(
     } else if !is_only_wait && row.procedure != Procedure::WorkerPlay && !cluster.needs_new_pool(first) {
         add_upgrader_notes(&mut draft, cluster, script, nodes, skips_minors);
     }
-    procedure::complete_nodes(&mut draft, cluster, script, nodes, has_rollout);
+    procedure::add_platform_details_to_node_task(&mut draft, cluster, script, nodes, has_rollout);
     if kubeadm::manages_node(cluster, first) {
         kubeadm::add_node_notes(&mut draft, cluster, nodes);
     }
@@ -303,7 +304,7 @@ fn task_for_row(
     }
     draft.wait_for(wait);
     draft.moves = Some(moves);
-    (script.task(draft), others)
+    (script.write_task_with_precautions(draft), others)
 }
 
 /// The highest release of the minor `to` that runs today on anything whose version the row sets together with this node's.
@@ -314,16 +315,19 @@ fn newest_release_set_by(cluster: &Cluster<'_>, row: &Row, node: usize, to: Mino
             of(cluster.real_nodes().collect()).chain(cluster.control_plane_releases()),
             to,
         ),
-        Reach::Subject if cluster.upgrader(node).has_one_image => {
-            release::newest_of_minor(of(cluster.pool(cluster.node(node).pool.as_deref()).to_vec()), to)
+        Reach::Subject if cluster.upgrader(node).has_one_image => release::newest_of_minor(
+            of(cluster.nodes_in_pool(cluster.node(node).pool.as_deref()).to_vec()),
+            to,
+        ),
+        Reach::Subject => {
+            release::newest_of_minor(of(NodeBatch::of(cluster, node).members(cluster, node)), to)
         }
-        Reach::Subject => release::newest_of_minor(of(Batch::of(cluster, node).members(cluster, node)), to),
         Reach::Hosts | Reach::DrainedHosts | Reach::Nothing => None,
     }
 }
 
 fn prepare_host_loop(
-    draft: &mut Draft,
+    draft: &mut TaskDraft,
     cluster: &mut Cluster<'_>,
     script: &mut Script,
     nodes: &[usize],
@@ -342,7 +346,7 @@ fn prepare_host_loop(
         }
     }
     draft.hosts = Some(hosts);
-    draft.packages = cluster.packages(nodes[0]);
+    draft.packages = cluster.package_manager_of(nodes[0]);
     if first.cordoned && draft.row.reach == Reach::DrainedHosts {
         let (uncordons, note) = if first.is_leaving() {
             (Uncordons::Never, general::LEAVES_CORDONED)
@@ -356,18 +360,18 @@ fn prepare_host_loop(
         draft.notes.push(note);
     }
     if draft.row.reach == Reach::DrainedHosts {
-        draft.note(general::DRAIN_MAY_HANG, []);
+        draft.add_note(general::DRAIN_MAY_HANG, []);
         note_workers_without_room(draft, cluster, script, nodes);
     }
 
     if first.ready == Some(false) {
-        draft.note(general::NOT_READY, []);
+        draft.add_note(general::NOT_READY, []);
     }
 }
 
 /// Adds a warning that names the drained `nodes` whose pods have nowhere to go.
 pub(super) fn note_workers_without_room(
-    draft: &mut Draft,
+    draft: &mut TaskDraft,
     cluster: &Cluster<'_>,
     script: &mut Script,
     nodes: &[usize],
@@ -378,28 +382,28 @@ pub(super) fn note_workers_without_room(
         // A runbook has each caveat once, so the name also keeps that of another node.
         let this = if nodes.len() == 1 { "this one, " } else { "" };
         let names = script.name_list(cluster, &without_room);
-        draft.note(general::ONLY_WORKER, [("workers", format!("{this}{names}"))]);
+        draft.add_note(general::ONLY_WORKER, [("workers", format!("{this}{names}"))]);
     }
 }
 
-/// Whether no other node takes the pods of the `drained` one. `is_alone` is whether its task drains no other node.
-fn is_only_worker(cluster: &Cluster<'_>, drained: usize, is_alone: bool) -> bool {
+/// Whether no other node takes the pods of the `drained` one. `is_drained_alone` is whether its task drains no other node.
+fn is_only_worker(cluster: &Cluster<'_>, drained: usize, is_drained_alone: bool) -> bool {
     // The block that has upgraded a node has also waited until it is Ready.
     let is_open = |node: usize| {
         (!cluster.node(node).is_not_ready() || cluster.has_moved(node))
             && !cordoned::stays_cordoned(cluster, node, cluster.control_plane)
     };
     let own = cluster.node(drained);
-    if cluster.pod_hosts.takes_pods(own) && (is_alone || is_open(drained)) {
+    if cluster.pod_hosts.takes_pods(own) && (is_drained_alone || is_open(drained)) {
         return !cluster.room_for_pods().indices_for_pods_of(own).any(is_open);
     }
     let is_alike = |&node: &usize| cluster.node(node).is_windows() == own.is_windows();
-    is_alone && cluster.real_nodes().filter(is_alike).eq([drained])
+    is_drained_alone && cluster.real_nodes().filter(is_alike).eq([drained])
 }
 
 /// Adds the notes for nodes that a tool or provider upgrades, and not a loop over hosts.
 fn add_upgrader_notes(
-    draft: &mut Draft,
+    draft: &mut TaskDraft,
     cluster: &Cluster<'_>,
     script: &mut Script,
     nodes: &[usize],
@@ -409,21 +413,21 @@ fn add_upgrader_notes(
     if let Some((key, note)) = upgrader.if_labelled
         && let Some(value) = nodes.iter().find_map(|&node| cluster.node(node).label(key))
     {
-        draft.note(note, [("label", script.safe_name(value))]);
+        draft.add_note(note, [("label", script.safe_name(value))]);
     }
     if let Some(note) = upgrader.if_skipping.filter(|_| skips_minors) {
-        draft.note(note, []);
+        draft.add_note(note, []);
     }
     let is_below = cluster.direction == Direction::Up && draft.to < cluster.control_plane;
     draft.notes.extend(upgrader.if_below.filter(|_| is_below));
     draft
         .notes
         .extend(upgrader.if_patch.filter(|_| cluster.has_typed_patch(draft.to)));
-    let is_whole = first.pool.is_some() && cluster.pool(first.pool.as_deref()).len() == nodes.len();
-    let is_named = draft.subject != Subject::Pool || Batch::of(cluster, nodes[0]) != Batch::Hosts;
+    let is_whole = first.pool.is_some() && cluster.nodes_in_pool(first.pool.as_deref()).len() == nodes.len();
+    let is_named = draft.subject != Subject::Pool || NodeBatch::of(cluster, nodes[0]) != NodeBatch::Hosts;
     let is_chosen = !upgrader.is_automatic() && draft.row.reach != Reach::AllNodes;
     if !is_whole && !is_named && is_chosen && !nodes.iter().any(|&node| cluster.may_be_renamed(node)) {
-        draft.note(
+        draft.add_note(
             general::THESE_NODES,
             [("nodes", script.name_list(cluster, nodes))],
         );
@@ -431,23 +435,23 @@ fn add_upgrader_notes(
 }
 
 /// Says what the task does to the other nodes of its batch or pool, if it names only some.
-fn note_rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
+fn note_rest_of_pool(draft: &mut TaskDraft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
     let (own, upgrader) = (cluster.node(nodes[0]), cluster.upgrader(nodes[0]));
-    let batch = Batch::of_row(cluster, draft.row, nodes[0]);
+    let batch = NodeBatch::of_row(cluster, draft.row, nodes[0]);
     let mut rest = match batch {
         _ if upgrader.is_automatic() || draft.row.reach == Reach::Nothing => return,
-        Batch::Hosts if own.pool.is_some() => cluster.pool(own.pool.as_deref()).to_vec(),
-        Batch::Hosts | Batch::AllNodes => return,
-        Batch::Group | Batch::Role(_) => batch.members(cluster, nodes[0]),
+        NodeBatch::Hosts if own.pool.is_some() => cluster.nodes_in_pool(own.pool.as_deref()).to_vec(),
+        NodeBatch::Hosts | NodeBatch::AllNodes => return,
+        NodeBatch::Group | NodeBatch::Role(_) => batch.members(cluster, nodes[0]),
     };
     let named: BTreeSet<&usize> = nodes.iter().collect();
     rest.retain(|node| !named.contains(node));
-    let note = if batch == Batch::Hosts && upgrader.follows == Follows::Never {
+    let note = if batch == NodeBatch::Hosts && upgrader.follows == Follows::Never {
         general::REST_STAYS
     } else {
         let counted = cluster.count_new_upgrades(&rest, draft.to);
         match batch {
-            Batch::Role(_) => cluster.rest_of_roles += counted,
+            NodeBatch::Role(_) => cluster.rest_of_roles += counted,
             _ => cluster.rest_of_pools += counted,
         }
         batch.note_for_current_members()
@@ -456,17 +460,17 @@ fn note_rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usiz
         .iter()
         .filter(|&&node| cluster.node(node).pool != own.pool)
         .count();
-    if matches!(batch, Batch::Role(_)) && draft.subject == Subject::Pool && outside > 0 {
+    if matches!(batch, NodeBatch::Role(_)) && draft.subject == Subject::Pool && outside > 0 {
         // The title of the task counts the nodes of its pool, so those of other pools are counted apart.
         let inside =
             other_nodes_phrase(rest.len() - outside).map_or_default(|it| format!("the pool's {it}, and "));
         let noun = if outside == 1 { "node" } else { "nodes" };
-        draft.note(
+        draft.add_note(
             general::ROLE_OUTSIDE_POOL_MAY_MOVE,
             [("rest", format!("{inside}{outside} {noun}"))],
         );
     } else if let Some(rest) = other_nodes_phrase(rest.len()) {
-        draft.note(note, [("rest", rest)]);
+        draft.add_note(note, [("rest", rest)]);
     }
 }
 
@@ -481,13 +485,13 @@ fn other_nodes_phrase(count: usize) -> Option<String> {
 
 /// Records and returns the nodes that the task moves beyond the plan, and adds a note about them.
 fn move_rest_of_batch(
-    draft: &mut Draft,
+    draft: &mut TaskDraft,
     cluster: &mut Cluster<'_>,
     script: &mut Script,
     nodes: &[usize],
 ) -> Vec<usize> {
     let (upgrader, to) = (cluster.upgrader(nodes[0]), draft.to);
-    let batch = Batch::of_row(cluster, draft.row, nodes[0]);
+    let batch = NodeBatch::of_row(cluster, draft.row, nodes[0]);
     if upgrader.takes_latest {
         cluster.record_unplanned_move(nodes, to);
     }
@@ -495,10 +499,10 @@ fn move_rest_of_batch(
     others.retain(|&node| cluster.is_short_of(node, to));
     if let Some(note) = batch.note_for_older_members().filter(|_| !others.is_empty()) {
         let noun = if others.len() == 1 { "node" } else { "nodes" };
-        draft.note(note, [("others", format!("{} more {noun}", others.len()))]);
+        draft.add_note(note, [("others", format!("{} more {noun}", others.len()))]);
     }
     cluster.record_unplanned_move(&others, to);
-    if batch == Batch::AllNodes && talos::manages_node(cluster, nodes[0]) {
+    if batch == NodeBatch::AllNodes && talos::manages_node(cluster, nodes[0]) {
         talos::prepare_upgrade_k8s(draft, cluster, script, to);
     }
     others

@@ -30,7 +30,9 @@ fn why_it_would_stop(cluster: &Cluster<'_>, step: &Step) -> Option<String> {
     let inventory = cluster.inventory;
     // Only this step or a later one ends an upgrade that is under way, or cures a manager that is too new.
     let ahead = (inventory.instances.iter())
-        .filter(|it| it.judged && platforms::chooser_of(it.component, inventory).is_none())
+        .filter(|it| {
+            it.judged && platforms::terms_if_platform_chooses_version(it.component, inventory).is_none()
+        })
         .filter_map(|it| Some((it.component, it.effective().filter(|own| *own > step.from)?)));
     if let Some((component, minor)) = ahead.min() {
         Some(format!(

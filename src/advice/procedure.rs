@@ -1,15 +1,15 @@
 //! Completes a task with the code of the [`Procedure`] that its row names.
 
 use super::cluster::Cluster;
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::script::Script;
 use super::{cluster_api, fargate, k0s, kubespray, nodes, talos};
 use crate::plan::steps::Step;
 use crate::platforms::Procedure;
 
 /// Completes the task that takes the control plane and the `moved` nodes through `step`. `cluster` shows the state before it.
-pub(super) fn complete_hop(
-    draft: &mut Draft,
+pub(super) fn add_platform_details_to_hop(
+    draft: &mut TaskDraft,
     cluster: &mut Cluster<'_>,
     script: &mut Script,
     step: &Step,
@@ -31,7 +31,11 @@ pub(super) fn complete_hop(
 }
 
 /// Completes the task that repeats the command of an interrupted control plane step.
-pub(super) fn complete_repetition(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script) {
+pub(super) fn add_platform_details_to_repeated_hop(
+    draft: &mut TaskDraft,
+    cluster: &mut Cluster<'_>,
+    script: &mut Script,
+) {
     let to = draft.to;
     match draft.row.procedure {
         Procedure::K0s => k0s::note_left_out_hosts(draft, cluster, script),
@@ -41,8 +45,8 @@ pub(super) fn complete_repetition(draft: &mut Draft, cluster: &mut Cluster<'_>, 
 }
 
 /// Completes the task that upgrades `moving` nodes. `has_rollout` is whether a rollout list chose them.
-pub(super) fn complete_nodes(
-    draft: &mut Draft,
+pub(super) fn add_platform_details_to_node_task(
+    draft: &mut TaskDraft,
     cluster: &Cluster<'_>,
     script: &mut Script,
     moving: &[usize],
@@ -53,7 +57,7 @@ pub(super) fn complete_nodes(
         Procedure::K0s => k0s::note_left_out_hosts(draft, cluster, script),
         Procedure::ControlPlanePlay => nodes::note_workers_without_room(draft, cluster, script, moving),
         Procedure::WorkerPlay => {
-            kubespray::limit_play(draft, (cluster, script), moving, has_rollout);
+            kubespray::limit_ansible_play_to_nodes(draft, (cluster, script), moving, has_rollout);
             nodes::note_workers_without_room(draft, cluster, script, moving);
         }
         _ => {}
@@ -61,7 +65,7 @@ pub(super) fn complete_nodes(
 }
 
 /// Completes the task that updates only kube-proxy.
-pub(super) fn complete_kube_proxy(draft: &mut Draft, script: &mut Script) {
+pub(super) fn add_platform_details_to_kube_proxy_task(draft: &mut TaskDraft, script: &mut Script) {
     if draft.row.procedure == Procedure::Talos {
         talos::start_from_target(draft, script);
     }

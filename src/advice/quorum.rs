@@ -2,7 +2,7 @@
 //! apply: an excluded host is still a member of etcd.
 
 use super::cluster::{Cluster, Host};
-use super::draft::Draft;
+use super::draft::TaskDraft;
 use super::script::Script;
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
@@ -53,19 +53,21 @@ pub(super) fn control_plane_hosts(cluster: &Cluster<'_>) -> Vec<Host> {
     hosts.collect()
 }
 
-/// Lets the block for `host` begin with a wait for the other hosts. `of_step` are the nodes with a block in this step.
+/// Lets the block for `host` begin with a wait for the other hosts. `hosts_in_step` are the nodes with a block in this step.
 pub(super) fn wait_for_other_hosts(
-    draft: &mut Draft,
+    draft: &mut TaskDraft,
     (cluster, script): (&mut Cluster<'_>, &mut Script),
     host: usize,
-    of_step: &[usize],
+    hosts_in_step: &[usize],
 ) {
     let before = host_state(cluster, host);
     cluster.restarted.insert(host);
     let is_needed = |other: usize| match before {
         State::WithoutEtcd => false,
         // Its own member may still run, and then be needed for the quorum while another is away.
-        State::NotReady => host_state(cluster, other) == State::WithoutEtcd && !of_step.contains(&other),
+        State::NotReady => {
+            host_state(cluster, other) == State::WithoutEtcd && !hosts_in_step.contains(&other)
+        }
         _ => true,
     };
     for other in cluster
@@ -76,7 +78,7 @@ pub(super) fn wait_for_other_hosts(
         let own = cluster.node(other.node);
         let name = script.safe_name(&own.name);
         // Two unwell hosts would otherwise wait for each other.
-        let later = of_step
+        let later = hosts_in_step
             .contains(&other.node)
             .then(|| host_state(cluster, other.node));
         if later == Some(State::MayServe) {
@@ -84,14 +86,16 @@ pub(super) fn wait_for_other_hosts(
         }
         let is_mended_later = matches!(later, Some(State::WithoutApiserver | State::Unwell));
         if let Some(minor) = other.control_plane.filter(|_| !is_mended_later) {
-            draft.others_run.add(&format!("control-plane,node/{name}"), minor);
+            draft
+                .others_run
+                .add_condition(&format!("control-plane,node/{name}"), minor);
         } else if let Some(minor) = other.kubelet {
-            draft.others_run.add(&format!("node/{name}"), minor);
+            draft.others_run.add_condition(&format!("node/{name}"), minor);
         }
         draft.others_run.names_excluded_host |= own.excluded;
     }
     // A host that has just gone down still shows as Ready, and kubeadm itself asks only for a quorum.
-    draft.others_run.settle();
+    draft.others_run.outlast_host_restart();
     draft
         .notes
         .extend((!draft.others_run.is_empty()).then_some(general::OTHERS_RUN));

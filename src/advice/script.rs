@@ -5,14 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::access::Access;
 use super::cluster::Cluster;
 use super::conditions::{self, Conditions};
-use super::draft::{Draft, Uncordons};
+use super::draft::{TaskDraft, Uncordons};
 use super::hosts::Hosts;
 use super::model::{Part, Subject, Task, Variable};
 use super::preflight::Preflight;
 use super::release::Releases;
 use super::shell;
 use super::wait::Wait;
-use super::words::{self, CommonWord};
+use super::words::{self, CommonPlaceholder};
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan};
@@ -69,7 +69,7 @@ impl Script {
         Self {
             platform: cluster.platform,
             access: access.clone(),
-            shown: access.provider_names(inventory),
+            shown: access.provider_names_for_cluster(inventory),
             releases: Releases::new(inventory, goal),
             conditions: Conditions::of(cluster, plan),
             is_rollback,
@@ -124,7 +124,7 @@ impl Script {
     }
 
     /// The typed patch, if the task installs it.
-    fn patch_to_install(&self, draft: &Draft) -> Option<&Goal> {
+    fn patch_to_install(&self, draft: &TaskDraft) -> Option<&Goal> {
         self.releases
             .typed_patch_goal(draft.to)
             .filter(|_| !draft.is_by_minor && !draft.is_vendors_choice)
@@ -165,7 +165,7 @@ impl Script {
     }
 
     /// Adds a note if a task does not install the patch that was typed.
-    fn note_other_patch(&mut self, draft: &mut Draft) {
+    fn note_other_patch(&mut self, draft: &mut TaskDraft) {
         let is_change = draft.row.purpose == Purpose::Change && draft.subject != Subject::Cluster;
         let has_tag = draft.row.text.contains("{tag}");
         let Some(typed) = self
@@ -190,11 +190,11 @@ impl Script {
         } else {
             return;
         };
-        draft.note(note, [("typed", self.goal_as_word(&typed))]);
+        draft.add_note(note, [("typed", self.goal_as_word(&typed))]);
     }
 
     /// Writes the task of a draft, with the precautions of its command. There is no other way to write a task.
-    pub(super) fn task(&mut self, mut draft: Draft) -> Task {
+    pub(super) fn write_task_with_precautions(&mut self, mut draft: TaskDraft) -> Task {
         let precautions = draft.precautions;
         self.rows.push(draft.row);
         self.needs_backup |= precautions.needs_backup;
@@ -202,7 +202,7 @@ impl Script {
         previews.extend(
             draft
                 .preparation
-                .map(|row| self.write_task("", draft.companion(row))),
+                .map(|row| self.write_task("", draft.companion_with_same_placeholders(row))),
         );
         match self
             .of_step
@@ -220,17 +220,17 @@ impl Script {
                 if draft.row.text.contains(PREFLIGHT) {
                     draft.words.push(command);
                 } else {
-                    let mut check = draft.companion(&general::PREFLIGHT);
+                    let mut check = draft.companion_with_same_placeholders(&general::PREFLIGHT);
                     check.words.push(command);
                     previews.push(self.write_task("", check));
                 }
             }
-            Some(Preflight::Omitted(why)) => draft.note(general::NO_PREFLIGHT, [("why", why)]),
+            Some(Preflight::Omitted(why)) => draft.add_note(general::NO_PREFLIGHT, [("why", why)]),
             None => {}
         }
         self.note_other_patch(&mut draft);
         if let Some(row) = precautions.follow_up {
-            let task = self.write_task("", draft.companion(row));
+            let task = self.write_task("", draft.companion_with_same_placeholders(row));
             if !self.of_step.follow_ups.contains(&task) {
                 self.of_step.follow_ups.push(task);
             }
@@ -242,16 +242,16 @@ impl Script {
     }
 
     /// The previews of the draft's command, unless an earlier task has them.
-    pub(super) fn new_previews(&mut self, draft: &Draft) -> Vec<Task> {
+    pub(super) fn new_previews(&mut self, draft: &TaskDraft) -> Vec<Task> {
         let precautions = draft.precautions;
         let preview = |row: &&'static Row| {
             let is_new = self.previewed.insert((row.text, draft.to));
-            is_new.then(|| self.write_task(precautions.warning, draft.companion(row)))
+            is_new.then(|| self.write_task(precautions.warning, draft.companion_with_same_placeholders(row)))
         };
         precautions.previews.iter().filter_map(preview).collect()
     }
 
-    fn write_task(&mut self, warning: &'static str, draft: Draft) -> Task {
+    fn write_task(&mut self, warning: &'static str, draft: TaskDraft) -> Task {
         debug_assert_eq!(draft.row.is_by_host(), draft.row.text.contains("{node}"));
         let own = draft.row.text.lines();
         let mut own = own.filter(|line| *line != OTHERS_RUN || !draft.others_run.is_empty());
@@ -270,7 +270,7 @@ impl Script {
         let uses_ssh = lines.iter().any(|line| line.starts_with("ssh "));
         let recovery = uses_ssh.then_some(general::CTRL_C).into_iter().chain(recovery);
         let recovery = recovery
-            .filter_map(|line| self.fill_words(line.strip_prefix("#? ")?, &draft, ""))
+            .filter_map(|line| self.fill_placeholders(line.strip_prefix("#? ")?, &draft, ""))
             .collect();
         let mut said_earlier = Vec::new();
         let parts = self.write_parts(&lines, &draft, &mut said_earlier);
@@ -288,7 +288,12 @@ impl Script {
     }
 
     /// The instructions and blocks of these lines of a template.
-    fn write_parts(&mut self, lines: &[&str], draft: &Draft, said_earlier: &mut Vec<String>) -> Vec<Part> {
+    fn write_parts(
+        &mut self,
+        lines: &[&str],
+        draft: &TaskDraft,
+        said_earlier: &mut Vec<String>,
+    ) -> Vec<Part> {
         let sections = lines.chunk_by(|a, b| a.starts_with('#') == b.starts_with('#'));
         let parts = sections.filter_map(|lines| {
             if lines[0].starts_with('#') {
@@ -309,11 +314,11 @@ impl Script {
     fn write_sentence(
         &mut self,
         line: &str,
-        draft: &Draft,
+        draft: &TaskDraft,
         said_earlier: &mut Vec<String>,
     ) -> Option<String> {
         let (mark, text) = line.split_once(' ')?;
-        let text = self.fill_words(text, draft, "")?;
+        let text = self.fill_placeholders(text, draft, "")?;
         let is_new = self.said.insert(text.clone());
         let is_printed = match mark {
             "#!" => is_new,
@@ -327,7 +332,7 @@ impl Script {
         None
     }
 
-    fn write_block(&mut self, lines: &[&str], draft: &Draft) -> String {
+    fn write_block(&mut self, lines: &[&str], draft: &TaskDraft) -> String {
         let is_per_node = lines.iter().any(|line| line.contains("{node}"));
         let check = (is_per_node && !draft.others_run.is_empty()).then_some(OTHERS_RUN);
         let mut lines: Vec<&str> = check.into_iter().chain(lines.iter().copied()).collect();
@@ -336,7 +341,7 @@ impl Script {
         let release = typed.map_or(draft.to.into(), |goal| goal.release);
         let on = |node: &str| {
             let mut wait = Wait::default();
-            wait.add(&format!("node/{node}"), release);
+            wait.add_condition(&format!("node/{node}"), release);
             wait
         };
         let commands = match draft.hosts.as_ref().filter(|_| is_per_node) {
@@ -401,7 +406,7 @@ impl Script {
 
     fn join_as_block(&mut self, commands: &[String]) -> String {
         for command in commands {
-            self.declare_names(command);
+            self.declare_unsafe_name_variables(command);
         }
         shell::guarded_block(commands, |name| self.variables.contains_key(name))
     }
@@ -410,7 +415,7 @@ impl Script {
     fn commands_for_node(
         &mut self,
         lines: &[&str],
-        draft: &Draft,
+        draft: &TaskDraft,
         (node, wait): (&str, &Wait),
         indent: usize,
     ) -> Vec<String> {
@@ -441,18 +446,18 @@ impl Script {
     }
 
     /// A line of a template as a command. `kubectl` gets the connection flags, before any pipe.
-    fn fill_command(&mut self, line: &str, draft: &Draft, node: &str) -> Option<String> {
+    fn fill_command(&mut self, line: &str, draft: &TaskDraft, node: &str) -> Option<String> {
         let (first, pipe) = line.split_at(line.find(" | ").unwrap_or(line.len()));
-        let mut command = self.fill_words(first, draft, node)?;
+        let mut command = self.fill_placeholders(first, draft, node)?;
         if command.starts_with("kubectl ") {
             command += &self.connection_flags();
         }
-        command += &self.fill_words(pipe, draft, node)?;
+        command += &self.fill_placeholders(pipe, draft, node)?;
         Some(shell::quoted(&command))
     }
 
-    /// The `kubectl skew wait` commands for `wait`. `own` are the flags that the row gives this wait, each after a blank.
-    fn wait_commands(&mut self, wait: &Wait, own: &str) -> Vec<String> {
+    /// The `kubectl skew wait` commands for `wait`. `extra_flags` are the flags that the row gives this wait, each after a blank.
+    fn wait_commands(&mut self, wait: &Wait, extra_flags: &str) -> Vec<String> {
         let back = if self.is_rollback { " --rollback" } else { "" };
         let kind = if wait.names_excluded_host {
             Use::WaitForAnyNode
@@ -461,13 +466,16 @@ impl Script {
         };
         let command = |words: String| {
             let flags = self.skew_flags(kind) + &self.connection_flags();
-            format!("kubectl skew wait {}{own}{back}{flags}", shell::quoted(&words))
+            format!(
+                "kubectl skew wait {}{extra_flags}{back}{flags}",
+                shell::quoted(&words)
+            )
         };
-        wait.arguments_of_calls().map(command).collect()
+        wait.arguments_per_wait_command().map(command).collect()
     }
 
     /// Declares the variables for unsafe names that a text uses.
-    fn declare_names(&mut self, text: &str) {
+    fn declare_unsafe_name_variables(&mut self, text: &str) {
         if !text.contains("$NAME_") {
             return;
         }
@@ -486,19 +494,19 @@ impl Script {
 
     /// The flags that make `kubectl` reach this cluster.
     fn connection_flags(&mut self) -> String {
-        self.declare_flags(Use::Kubectl);
+        self.declare_flag_variables(Use::Kubectl);
         self.access.kubectl_flags()
     }
 
     /// The flags that this command of `kubectl skew` takes besides those of [`Self::connection_flags`].
     pub(super) fn skew_flags(&mut self, command: Use) -> String {
-        self.declare_flags(command);
+        self.declare_flag_variables(command);
         let own = self.access.flags.not_taken_by(Use::Kubectl);
-        own.in_runbook(command).to_string()
+        own.shell_text_for_runbook(command).to_string()
     }
 
     /// Declares the variables in the flags of this kind of command.
-    fn declare_flags(&mut self, command: Use) {
+    fn declare_flag_variables(&mut self, command: Use) {
         let variables = self.access.variables(command);
         self.variables.extend(variables.map(|it| (it.name.clone(), it)));
     }
@@ -506,11 +514,11 @@ impl Script {
     /// The line with its words replaced, or `None` if a word leaves it out. Values are not searched for more words.
     ///
     /// An unknown word is a fault of the template. It stays in its braces, so that no command is lost unseen.
-    fn fill_words(&mut self, line: &str, draft: &Draft, node: &str) -> Option<String> {
+    fn fill_placeholders(&mut self, line: &str, draft: &TaskDraft, node: &str) -> Option<String> {
         let (mut text, mut rest) = (String::new(), line);
-        while let Some((before, word, after)) = words::split_at_first(rest) {
+        while let Some((before, word, after)) = words::split_at_first_placeholder(rest) {
             text.push_str(before);
-            let value = self.value_of_word(word, draft, node);
+            let value = self.value_of_placeholder(word, draft, node);
             debug_assert!(value != Value::Unknown, "the word {word} is unknown in: {line}");
             match value {
                 Value::Text(value) => text.push_str(&value),
@@ -520,29 +528,29 @@ impl Script {
             rest = after;
         }
         text.push_str(rest);
-        self.declare_names(&text);
+        self.declare_unsafe_name_variables(&text);
         Some(text)
     }
 
-    fn value_of_word(&mut self, word: &str, draft: &Draft, node: &str) -> Value {
+    fn value_of_placeholder(&mut self, word: &str, draft: &TaskDraft, node: &str) -> Value {
         let own = draft.words.iter().find(|(own, _)| *own == word);
         if let Some(value) = own.map(|(_, value)| value).or(self.shown.get(word)) {
             return Value::Text(value.clone());
         }
-        let text = if let Some((wanted, rest)) = words::condition(word) {
+        let text = if let Some((wanted, rest)) = words::parse_if_or_unless(word) {
             let (name, text) = rest
                 .split_once('|')
                 .map_or((rest, None), |(name, text)| (name, Some(text)));
             let is_printed = self.conditions.holds(name, draft.to) == wanted;
             (is_printed || text.is_some()).then(|| text.filter(|_| is_printed).unwrap_or_default().to_owned())
-        } else if let Some(common) = CommonWord::named(word) {
-            self.common_value(common, draft, node)
+        } else if let Some(common) = CommonPlaceholder::from_placeholder(word) {
+            self.value_of_common_placeholder(common, draft, node)
         } else if let Some(Asked {
             variable, meaning, ..
         }) = self.platform.asks.iter().find(|asked| asked.word == word)
         {
             let variable = variable.replace("{minor}", &format!("1_{}", draft.to.number()));
-            self.fill_words(meaning, draft, node)
+            self.fill_placeholders(meaning, draft, node)
                 .map(|meaning| self.declare_variable(variable, meaning))
         } else {
             return Value::Unknown;
@@ -551,36 +559,42 @@ impl Script {
     }
 
     /// The text of a word that any template may have, or `None` if the task has no use for the word's line.
-    fn common_value(&mut self, word: CommonWord, draft: &Draft, node: &str) -> Option<String> {
+    fn value_of_common_placeholder(
+        &mut self,
+        word: CommonPlaceholder,
+        draft: &TaskDraft,
+        node: &str,
+    ) -> Option<String> {
         let to = draft.to;
         Some(match word {
-            CommonWord::Node => node.to_owned(),
+            CommonPlaceholder::Node => node.to_owned(),
             // Only the first change of a step has the check, as a word of its draft.
-            CommonWord::Preflight => return None,
-            CommonWord::To if self.patch_to_install(draft).is_none() => to.to_string(),
-            CommonWord::AnyOf(noun) => {
+            CommonPlaceholder::Preflight => return None,
+            CommonPlaceholder::To if self.patch_to_install(draft).is_none() => to.to_string(),
+            CommonPlaceholder::AnyOf(noun) => {
                 let is_exact = |goal: &Goal| self.platform.build.is_none() || goal.release.has_build();
                 let any =
                     (!self.patch_to_install(draft).is_some_and(is_exact)).then(|| format!("a {noun} of "));
-                any.unwrap_or_default() + &self.common_value(CommonWord::To, draft, node)?
+                any.unwrap_or_default()
+                    + &self.value_of_common_placeholder(CommonPlaceholder::To, draft, node)?
             }
-            CommonWord::To | CommonWord::Version => self.version_to_install(to, draft.newest),
-            CommonWord::Minor => to.to_string(),
-            CommonWord::Upgrade if self.is_rollback => "downgrade".to_owned(),
-            CommonWord::Upgrade => "upgrade".to_owned(),
-            CommonWord::Tag => match self.releases.to_install(to, None) {
+            CommonPlaceholder::To | CommonPlaceholder::Version => self.version_to_install(to, draft.newest),
+            CommonPlaceholder::Minor => to.to_string(),
+            CommonPlaceholder::Upgrade if self.is_rollback => "downgrade".to_owned(),
+            CommonPlaceholder::Upgrade => "upgrade".to_owned(),
+            CommonPlaceholder::Tag => match self.releases.to_install(to, None) {
                 Some(release) => release.without_build().released().to_string(),
                 None => self.version_to_install(to, None),
             },
-            CommonWord::Restarts if self.is_single_host => "restarts".to_owned(),
-            CommonWord::Restarts => "drains and restarts".to_owned(),
-            CommonWord::Platform => self.platform.title.to_owned(),
-            CommonWord::OptionalFlag => String::new(),
+            CommonPlaceholder::Restarts if self.is_single_host => "restarts".to_owned(),
+            CommonPlaceholder::Restarts => "drains and restarts".to_owned(),
+            CommonPlaceholder::Platform => self.platform.title.to_owned(),
+            CommonPlaceholder::OptionalFlag => String::new(),
             // Without a known package manager, a note tells the operator what to install.
-            CommonWord::InstallKubeadm => {
+            CommonPlaceholder::InstallKubeadm => {
                 (draft.packages?).install_command(&["kubeadm"], &self.version_to_install(to, draft.newest))
             }
-            CommonWord::InstallKubelet => {
+            CommonPlaceholder::InstallKubelet => {
                 (draft.packages?).install_command(&["kubelet", "kubectl"], &self.version_to_install(to, None))
             }
         })

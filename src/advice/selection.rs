@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use super::batch::Batch;
+use super::batch::NodeBatch;
 use super::cluster::{Cluster, split_by_key};
 use super::script::Script;
 use super::wait::Wait;
@@ -37,7 +37,7 @@ impl<'a> Selector<'a> {
     fn of(cluster: &Cluster<'a>, node: usize) -> Self {
         let (own, upgrader) = (cluster.node(node), cluster.upgrader(node));
         let pool = own.pool.as_deref();
-        match (Batch::of(cluster, node).wait_label(cluster, node), pool) {
+        match (NodeBatch::of(cluster, node).wait_label(cluster, node), pool) {
             _ if cluster.may_be_in_new_pool(node) => Self::All,
             (Some((key, value)), _) => Self::Label(key, value),
             (_, None) if own.fargate => Self::of_compute_type(own),
@@ -82,7 +82,7 @@ impl<'a> Selector<'a> {
 
     fn members(&self, cluster: &Cluster<'a>) -> Vec<usize> {
         match *self {
-            Self::Pool(pool) => cluster.pool(Some(pool)).to_vec(),
+            Self::Pool(pool) => cluster.nodes_in_pool(Some(pool)).to_vec(),
             _ => cluster
                 .judged_nodes()
                 .filter(|&node| self.matches(cluster.node(node)))
@@ -106,16 +106,16 @@ impl<'a> Selector<'a> {
 impl Wait {
     /// Waits for one host by its `name`, and for the control plane on it, which a new kubelet restarts.
     pub(super) fn add_host(&mut self, cluster: &Cluster<'_>, (node, name): (usize, &str), to: Minor) {
-        self.add(&format!("node/{name}"), cluster.awaited_release_on(node, to));
+        self.add_condition(&format!("node/{name}"), cluster.awaited_release_on(node, to));
         if cluster.is_server(node) {
             let has_apiserver = cluster.node(node).has_apiserver;
             if let Some(minor) = cluster.control_plane_minor_on(node).filter(|_| has_apiserver) {
-                self.add(
+                self.add_condition(
                     &format!("control-plane,node/{name}"),
                     cluster.awaited_release(minor),
                 );
             }
-            self.settle();
+            self.outlast_host_restart();
         }
     }
 
@@ -126,7 +126,7 @@ impl Wait {
         for workload in step.workloads.iter().filter(|_| !is_of_pool) {
             if let Workload::Owned(owner) = workload {
                 let is_carried = workload.is_one_of(platforms::habits(cluster.inventory).kube_proxies);
-                self.add(
+                self.add_condition(
                     &format!("daemonset/{}", script.safe_name(&owner.name)),
                     if is_carried {
                         cluster.awaited_release(step.to)
@@ -159,25 +159,25 @@ impl Wait {
             Some(names) => {
                 for name in names {
                     let selector = format!("kube-proxy,pool/{}", script.safe_name(name));
-                    self.add(&selector, lowest(cluster.pool(Some(name))));
+                    self.add_condition(&selector, lowest(cluster.nodes_in_pool(Some(name))));
                 }
             }
-            None => self.add("kube-proxy", everywhere),
+            None => self.add_condition("kube-proxy", everywhere),
         }
     }
 
-    /// Waits for these nodes, which `cluster` already shows at `to`. None of them was beyond `before`.
+    /// Waits for these nodes, which `cluster` already shows at `to`. None of them was beyond `furthest_before`.
     pub(super) fn add_nodes(
         &mut self,
         (cluster, script): (&Cluster<'_>, &mut Script),
         nodes: &[usize],
-        (before, to): (Minor, Minor),
+        (furthest_before, to): (Minor, Minor),
     ) {
         self.nodes += nodes.len();
         for alike in split_by_key(nodes, |node| {
             (Selector::of(cluster, node), cluster.awaited_release_on(node, to))
         }) {
-            self.add_nodes_of_one_selector((cluster, script), &alike, (before, to));
+            self.add_nodes_of_one_selector((cluster, script), &alike, (furthest_before, to));
         }
     }
 
@@ -187,7 +187,7 @@ impl Wait {
         &mut self,
         (cluster, script): (&Cluster<'_>, &mut Script),
         nodes: &[usize],
-        (before, to): (Minor, Minor),
+        (furthest_before, to): (Minor, Minor),
     ) {
         let (selector, release) = (
             Selector::of(cluster, nodes[0]),
@@ -203,10 +203,10 @@ impl Wait {
         let keeps_names = !nodes.iter().any(|&node| cluster.may_be_renamed(node));
         if keeps_names
             && nodes.len() <= MOST_NAMES
-            && (!chosen.nodes_short_of_step().is_empty() || selector == Selector::All)
+            && (!chosen.nodes_short_of_step_target().is_empty() || selector == Selector::All)
         {
             for &node in nodes {
-                self.add(
+                self.add_condition(
                     &Selector::Node(&cluster.node(node).name).as_argument(script),
                     release,
                 );
@@ -221,23 +221,26 @@ impl Wait {
         let today = nodes
             .iter()
             .filter_map(|&node| cluster.releases_today(node).find(|it| cluster.is_below_goal(*it)));
-        let before = today.max().filter(|_| before == to).unwrap_or(before.into());
+        let furthest_before = today
+            .max()
+            .filter(|_| furthest_before == to)
+            .unwrap_or(furthest_before.into());
         // A pool with nodes at 1.32 and 1.34, of which those at 1.32 go to 1.35, is done when all of it runs 1.34. If the
         // nodes that stay are as old as those that move, such a condition holds from the start, so they are excluded.
         let is_read = chosen
             .nodes
             .iter()
             .all(|&node| cluster.minor_of_node(node).is_some());
-        if !is_read || cluster.has_reached(before, chosen.lowest_release(release)) {
+        if !is_read || cluster.has_reached(furthest_before, chosen.lowest_release(release)) {
             chosen.exclude_nodes_that_stay(nodes);
         }
         let lowest = chosen.lowest_release(release);
         if lowest != release {
-            self.may_end_early |= cluster.has_reached(before, lowest);
+            self.may_end_early |= cluster.has_reached(furthest_before, lowest);
             self.of_others.get_or_insert(lowest);
         }
         let excluded = chosen.excluded.iter().map(|it| it.as_argument(script)).collect();
-        self.add_excluding(&selector.as_argument(script), excluded, lowest);
+        self.add_condition_excluding(&selector.as_argument(script), excluded, lowest);
     }
 }
 
@@ -250,15 +253,15 @@ struct SelectedNodes<'c, 'a> {
 }
 
 impl<'a> SelectedNodes<'_, 'a> {
-    fn is_short_of_step(&self, node: usize) -> bool {
+    fn is_short_of_step_target(&self, node: usize) -> bool {
         self.cluster.minor_of_node(node).is_none() || self.cluster.is_short_of(node, self.to)
     }
 
-    fn nodes_short_of_step(&self) -> Vec<usize> {
+    fn nodes_short_of_step_target(&self) -> Vec<usize> {
         self.nodes
             .iter()
             .copied()
-            .filter(|&node| self.is_short_of_step(node))
+            .filter(|&node| self.is_short_of_step_target(node))
             .collect()
     }
 
@@ -266,7 +269,7 @@ impl<'a> SelectedNodes<'_, 'a> {
     fn lowest_release(&self, release: Release) -> Release {
         let cluster = self.cluster;
         let all = self.nodes.iter().filter_map(|&node| {
-            if self.is_short_of_step(node) {
+            if self.is_short_of_step_target(node) {
                 cluster.release_of_node(node)
             } else {
                 Some(cluster.awaited_release_on(node, self.to))
@@ -316,7 +319,7 @@ impl<'a> SelectedNodes<'_, 'a> {
     fn exclude_nodes_that_stay(&mut self, moving: &[usize]) {
         let cluster = self.cluster;
         let is_unread = |&node: &usize| cluster.minor_of_node(node).is_none();
-        let groups = split_by_key(&self.nodes_short_of_step(), |node| {
+        let groups = split_by_key(&self.nodes_short_of_step_target(), |node| {
             (&cluster.node(node).pool, Selector::of(cluster, node))
         });
         // If each of many tasks named all the other pools, the runbook would grow with the square of their number.
@@ -330,7 +333,7 @@ impl<'a> SelectedNodes<'_, 'a> {
                 && (nodes.iter()).all(|node| cluster.has_lasting_name(*node) || is_unread(node));
             let is_apart = || !moving.iter().any(|&node| selector.matches(cluster.node(node)));
             let mut members = selector.members(cluster).into_iter();
-            if members.all(|node| self.is_short_of_step(node)) || !has_names && is_apart() {
+            if members.all(|node| self.is_short_of_step_target(node)) || !has_names && is_apart() {
                 self.exclude(selector);
                 continue;
             }

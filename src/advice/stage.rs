@@ -59,7 +59,7 @@ pub(crate) fn advise(
             .iter()
             .filter(|(steps, _)| step.kind != StepKind::Hop && steps.contains(&step.number))
         {
-            cluster.record_image_end(nodes);
+            cluster.record_no_newer_image(nodes);
         }
         let deadlines = Deadlines {
             plan,
@@ -114,7 +114,7 @@ pub(crate) fn advise(
     };
     let end = cluster.control_plane;
     let has_older_kubelet = |&&node: &&usize| {
-        cluster.planned_kubelet(node).is_some_and(|own| own < end) && !cluster.is_carried_to(node, end)
+        cluster.planned_kubelet(node).is_some_and(|own| own < end) && !cluster.was_moved_early_to(node, end)
     };
     let has_only_older_proxy = |node: &usize| {
         let kubelet = Running::kubelet(cluster.node(*node));
@@ -126,7 +126,9 @@ pub(crate) fn advise(
         older_kubelets: older.iter().filter(has_older_kubelet).count(),
         older_proxies: older.iter().any(has_only_older_proxy),
         older_workload: older.iter().any(|&node| {
-            cluster.proxies(node).any(|(workload, _)| workload.is_some())
+            cluster
+                .planned_kube_proxies(node)
+                .any(|(workload, _)| workload.is_some())
                 && cluster.minor_of_proxies(node) < Some(end)
                 && !cluster.has_proxy_of_pool(node)
         }),
@@ -143,11 +145,12 @@ pub(crate) fn advise(
             .collect(),
         way_back,
         is_refused: refusal.is_some(),
-        has_preflight_check: script.conditions.is(conditions::PREFLIGHT),
+        has_preflight_check: script.conditions.is_set(conditions::PREFLIGHT),
         ..Advice::default()
     };
     if refusal.is_none() {
-        advice.before = checklist::before_steps(&cluster, &mut script, policy, (plan, planned), &steps);
+        advice.before =
+            checklist::checklist_before_steps(&cluster, &mut script, policy, (plan, planned), &steps);
         if advice.has_preflight_check && request.lacks_data {
             advice
                 .before
@@ -161,7 +164,7 @@ pub(crate) fn advise(
         ));
         // What an earlier runbook has paused is resumed, also if no step is left.
         if !steps.is_empty() || rest.has_arrived {
-            advice.afterwards = checklist::after_steps(&cluster, &mut script, plan);
+            advice.afterwards = checklist::checklist_after_steps(&cluster, &mut script, plan);
         }
 
         let [reprint_task, last] = closing::reprint_and_verify_tasks(&cluster, &mut script, request, plan);
@@ -219,7 +222,7 @@ fn step_advice(
     let mut replaced = Vec::new();
     // An earlier command may have taken a node along, and then this step only waits for it.
     let mut moved = own.clone();
-    moved.retain(|&node| step.kind != StepKind::KubeProxy && !cluster.is_carried_to(node, step.to));
+    moved.retain(|&node| step.kind != StepKind::KubeProxy && !cluster.was_moved_early_to(node, step.to));
     match step.kind {
         StepKind::Kubelets => {
             let with_hop = hop.filter(|_| cluster.direction == Direction::Down);
@@ -297,9 +300,9 @@ fn step_advice(
         pools: cluster
             .split_by_pool(&replaced)
             .iter()
-            .map(|nodes| cluster.step_pool(nodes))
+            .map(|nodes| cluster.shared_pool_summary(nodes))
             .collect(),
-        unpooled: selector::unpooled(&cluster.inventory.nodes),
+        name_for_no_pool: selector::name_for_no_pool(&cluster.inventory.nodes),
         keeps,
     });
     advice

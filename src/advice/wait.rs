@@ -27,11 +27,16 @@ pub(super) struct Wait {
 }
 
 impl Wait {
-    pub(super) fn add(&mut self, selector: &str, to: impl Into<Release>) {
-        self.add_excluding(selector, BTreeSet::new(), to.into());
+    pub(super) fn add_condition(&mut self, selector: &str, to: impl Into<Release>) {
+        self.add_condition_excluding(selector, BTreeSet::new(), to.into());
     }
 
-    pub(super) fn add_excluding(&mut self, selector: &str, excluded: BTreeSet<String>, to: Release) {
+    pub(super) fn add_condition_excluding(
+        &mut self,
+        selector: &str,
+        excluded: BTreeSet<String>,
+        to: Release,
+    ) {
         let (call, condition) = (
             self.conditions.entry(excluded).or_default(),
             (selector.to_owned(), to),
@@ -61,12 +66,12 @@ impl Wait {
     }
 
     /// Lets the wait outlast the restart of a control-plane host.
-    pub(super) fn settle(&mut self) {
+    pub(super) fn outlast_host_restart(&mut self) {
         self.settles = true;
     }
 
     /// The arguments of each call of `kubectl skew wait`.
-    pub(super) fn arguments_of_calls(&self) -> impl Iterator<Item = String> {
+    pub(super) fn arguments_per_wait_command(&self) -> impl Iterator<Item = String> {
         self.conditions
             .iter()
             .map(|(excluded, conditions)| self.arguments(conditions, excluded))

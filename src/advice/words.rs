@@ -1,11 +1,11 @@
 //! The words that a template may have in braces. `platforms::row` explains the templates, and `script` fills them in.
 //!
-//! A word is a [`CommonWord`], a condition, a value that its platform asks the operator for, or one that the code of a task
+//! A word is a [`CommonPlaceholder`], a condition, a value that its platform asks the operator for, or one that the code of a task
 //! puts into its draft. The test below lists the last kind.
 
 /// A word that has a meaning in every template.
 #[derive(Clone, Copy)]
-pub(super) enum CommonWord {
+pub(super) enum CommonPlaceholder {
     Node,
     Preflight,
     To,
@@ -23,8 +23,8 @@ pub(super) enum CommonWord {
     InstallKubelet,
 }
 
-impl CommonWord {
-    pub(super) fn named(word: &str) -> Option<Self> {
+impl CommonPlaceholder {
+    pub(super) fn from_placeholder(word: &str) -> Option<Self> {
         Some(match word {
             "node" => Self::Node,
             "preflight" => Self::Preflight,
@@ -46,7 +46,7 @@ impl CommonWord {
 }
 
 /// For the word `if:REST` or `unless:REST`: whether its condition must hold, and `REST`. `None` for any other word.
-pub(super) fn condition(word: &str) -> Option<(bool, &str)> {
+pub(super) fn parse_if_or_unless(word: &str) -> Option<(bool, &str)> {
     match word.split_once(':')? {
         ("if", rest) => Some((true, rest)),
         ("unless", rest) => Some((false, rest)),
@@ -55,7 +55,7 @@ pub(super) fn condition(word: &str) -> Option<(bool, &str)> {
 }
 
 /// The text before the first word in braces, that word, and the text after it.
-pub(super) fn split_at_first(text: &str) -> Option<(&str, &str, &str)> {
+pub(super) fn split_at_first_placeholder(text: &str) -> Option<(&str, &str, &str)> {
     let (before, rest) = text.split_once('{')?;
     let (word, after) = rest.split_once('}')?;
     Some((before, word, after))
@@ -96,12 +96,12 @@ mod tests {
         for (_, [text]) in literal.captures_iter(code).map(|it| it.extract()) {
             for mut rest in text.lines() {
                 let mut begins_line = true;
-                while let Some((before, word, after)) = split_at_first(rest) {
+                while let Some((before, word, after)) = split_at_first_placeholder(rest) {
                     let is_whole_command =
                         begins_line && before.is_empty() && matches!(word, "wait" | "others-run");
                     let is_known = is_whole_command
-                        || CommonWord::named(word).is_some()
-                        || condition(word).is_some() && !word.contains('{')
+                        || CommonPlaceholder::from_placeholder(word).is_some()
+                        || parse_if_or_unless(word).is_some() && !word.contains('{')
                         || TASK_WORDS.split(' ').any(|it| it == word)
                         || code.contains(&format!("word: \"{word}\""))
                         || platforms::upgraders().any(|it| it.name == word);

@@ -41,19 +41,24 @@ impl GapKind {
 pub(super) struct OpenGaps(Vec<(GapKind, Instant)>);
 
 impl OpenGaps {
-    /// Records the gaps of the round that started at `begun`, and returns the pause before the next round, at most
+    /// Records the gaps of the round that started at `round_start`, and returns the pause before the next round, at most
     /// `interval`. The pause is [`FIRST_PAUSE`] plus the age of the newest gap. So it doubles from round to round, but
     /// extra rounds for an upgrade or a new spec do not make it grow faster.
-    pub(super) fn pause_after_round(&mut self, gaps: &[Gap], begun: Instant, interval: Duration) -> Duration {
+    pub(super) fn record_gaps_and_choose_pause(
+        &mut self,
+        gaps: &[Gap],
+        round_start: Instant,
+        interval: Duration,
+    ) -> Duration {
         let dated = gaps.iter().map(GapKind::of).map(|kind| {
             let known = self.0.iter().find(|(known, _)| *known == kind);
-            known.copied().unwrap_or((kind, begun))
+            known.copied().unwrap_or((kind, round_start))
         });
         self.0 = dated.collect();
         let pauses = self
             .0
             .iter()
-            .map(|(_, since)| FIRST_PAUSE + begun.duration_since(*since));
+            .map(|(_, since)| FIRST_PAUSE + round_start.duration_since(*since));
         pauses.fold(interval, Duration::min)
     }
 }
@@ -92,7 +97,7 @@ mod tests {
         .into_iter()
         .enumerate()
         {
-            let pause = open.pause_after_round(&gaps, now, MINUTE * 10);
+            let pause = open.record_gaps_and_choose_pause(&gaps, now, MINUTE * 10);
             assert_eq!(pause, MINUTE * minutes, "round {round}");
             now += pause;
         }
@@ -103,7 +108,7 @@ mod tests {
         let (mut open, now) = (OpenGaps::default(), Instant::now());
         for interval in [MINUTE * 10, MINUTE * 10, MINUTE / 2] {
             assert_eq!(
-                open.pause_after_round(&[unlisted_node_gap("a")], now, interval),
+                open.record_gaps_and_choose_pause(&[unlisted_node_gap("a")], now, interval),
                 interval.min(MINUTE)
             );
         }

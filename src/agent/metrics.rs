@@ -11,7 +11,7 @@ use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Unit;
 
-use super::status::{JudgedTarget, is_reached};
+use super::status::{JudgedTarget, is_target_reached};
 use crate::inventory::gap::Capability;
 use crate::inventory::version::Minor;
 use crate::report::{Report, Verdict};
@@ -80,8 +80,8 @@ impl Metrics {
     }
 
     /// Records that the round that began at this time has written the status.
-    pub(super) fn record_success(&self, begun: Instant) {
-        self.state().success = Some((begun, Timestamp::now()));
+    pub(super) fn record_success(&self, round_start: Instant) {
+        self.state().success = Some((round_start, Timestamp::now()));
     }
 
     pub(super) fn encode(&self) -> String {
@@ -152,7 +152,7 @@ impl Results {
         for JudgedTarget { target, outcome } in judged {
             let report = outcome.as_ref().ok();
             // A reached target does not count, and must not fire the alert for an unknown verdict.
-            if report.is_some_and(|report| is_reached(target, report)) {
+            if report.is_some_and(|report| is_target_reached(target, report)) {
                 continue;
             }
             results.add_verdict(target, report.map_or(Verdict::Unknown, |report| report.verdict));

@@ -11,5 +11,5 @@ mod resource;
 mod rounds;
 mod status;
 
-pub(crate) use resource::definition;
+pub(crate) use resource::crd_yaml;
 pub(crate) use rounds::{AgentOptions, run};

@@ -154,7 +154,7 @@ pub(super) struct LaggingKubelet {
 }
 
 /// The `CustomResourceDefinition` of `ClusterSkew`, as YAML.
-pub(crate) fn definition() -> String {
+pub(crate) fn crd_yaml() -> String {
     let definition = serde_saphyr::to_string(&ClusterSkew::crd()).expect("a definition is plain data");
     format!("# Printed by \"kubectl-skew agent crd\".\n{definition}")
 }
@@ -195,7 +195,7 @@ impl ResourceClient {
     }
 
     pub(super) fn get(&self) -> Result<ClusterSkew, ResourceError> {
-        self.send("reading", self.api.get(&self.name))
+        self.await_response_with_timeout("reading", self.api.get(&self.name))
     }
 
     /// What `/version` answers now; `None` if the request fails.
@@ -213,14 +213,14 @@ impl ResourceClient {
             "metadata": {"name": self.name}, "status": status,
         }));
         let params = PatchParams::apply(MANAGER).force();
-        self.send(
+        self.await_response_with_timeout(
             "writing the status of",
             self.api.patch_status(&self.name, &params, &patch),
         )
         .map(drop)
     }
 
-    fn send(
+    fn await_response_with_timeout(
         &self,
         action: &str,
         response: impl Future<Output = kube::Result<ClusterSkew>>,

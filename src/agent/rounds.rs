@@ -146,7 +146,7 @@ impl Agent {
                     } else {
                         interval
                     };
-                    let pause = gaps.pause_after_round(&done.gaps, begun, longest);
+                    let pause = gaps.record_gaps_and_choose_pause(&done.gaps, begun, longest);
                     wait_for_next_round(&done.client, judged_version.as_ref(), begun, jittered(pause));
                 }
                 Err(error) => {
@@ -193,13 +193,13 @@ impl Agent {
                 };
                 if let Some(since) = since {
                     let why = format!("the cluster could not be read {since}: {}", refusal.error);
-                    client.write_status(&status::after_failed_read(round, &spec, &why, &before))?;
+                    client.write_status(&status::status_after_failed_read(round, &spec, &why, &before))?;
                 }
                 return Err(RoundError::Read(refusal.error));
             }
         };
         self.metrics.set_results(&judged);
-        let status = status::after_judgement(round, &judged, &before);
+        let status = status::status_after_judgement(round, &judged, &before);
         client.write_status(&status)?;
         self.metrics.record_success(begun);
         let verdicts: Vec<_> = status
@@ -277,22 +277,26 @@ fn read_cluster(question: &Question, doubts: &mut Doubts) -> Result<Snapshot, Re
     }
 }
 
-/// Sleeps until `pause` has passed since `begun`, until the resource has a spec that was not checked yet, or until the
-/// server has another version than the one that was `judged`.
+/// Sleeps until `pause` has passed since `round_start`, until the resource has a spec that was not checked yet, or until the
+/// server has another version than `judged_version`.
 fn wait_for_next_round(
     client: &ResourceClient,
-    judged: Option<&VersionAnswer>,
-    begun: Instant,
+    judged_version: Option<&VersionAnswer>,
+    round_start: Instant,
     pause: Duration,
 ) {
     loop {
-        let left = pause.saturating_sub(begun.elapsed());
+        let left = pause.saturating_sub(round_start.elapsed());
         std::thread::sleep(left.min(POLL_INTERVAL));
         // An error is left to the next round, which reports it.
         let is_new = |resource: ClusterSkew| {
             resource.status.map(|status| status.observed_generation) != resource.metadata.generation
         };
-        let is_upgraded = || client.server_version().is_some_and(|now| Some(&now) != judged);
+        let is_upgraded = || {
+            client
+                .server_version()
+                .is_some_and(|now| Some(&now) != judged_version)
+        };
         if left <= POLL_INTERVAL || client.get().is_ok_and(is_new) || is_upgraded() {
             return;
         }

@@ -13,7 +13,7 @@ use crate::inventory::version::Minor;
 use crate::policy::question::Target;
 use crate::render::sentences;
 use crate::report::{Judgement, Report, TargetAsked, Verdict};
-use crate::serve::unseen::with_unseen_controllers;
+use crate::serve::unseen::append_why_k0s_controllers_are_unseen;
 
 /// A target of the spec with its judgement, or the reason why there is none.
 pub(super) struct JudgedTarget {
@@ -27,7 +27,7 @@ impl JudgedTarget {
         let open = self
             .outcome
             .iter()
-            .filter(|report| !is_reached(&self.target, report));
+            .filter(|report| !is_target_reached(&self.target, report));
         open.flat_map(|report| &report.not_assessed)
             .filter(|gap| gap.required)
     }
@@ -43,10 +43,10 @@ pub(super) struct Round {
 }
 
 /// The status after the cluster was read and judged.
-pub(super) fn after_judgement(
+pub(super) fn status_after_judgement(
     round: Round,
     judged: &[JudgedTarget],
-    before: &ClusterSkewStatus,
+    previous_status: &ClusterSkewStatus,
 ) -> ClusterSkewStatus {
     let targets: Vec<_> = judged.iter().map(target_status).collect();
     let reports = || judged.iter().filter_map(|judged| judged.outcome.as_ref().ok());
@@ -56,7 +56,10 @@ pub(super) fn after_judgement(
     let counted: Vec<_> = targets.iter().filter(|target| target.reason != REACHED).collect();
     let (status, reason, message) = if counted.is_empty() {
         let line = "every target is reached";
-        let message = highest.map_or_else(|| line.to_owned(), |report| with_unseen_controllers(line, report));
+        let message = highest.map_or_else(
+            || line.to_owned(),
+            |report| append_why_k0s_controllers_are_unseen(line, report),
+        );
         ("True", REACHED, message)
     } else if let Some(blocked) = counted
         .iter()
@@ -73,7 +76,7 @@ pub(super) fn after_judgement(
         server_version: server_version.unwrap_or_default(),
         evaluated_at: format_timestamp(round.now),
         valid_until: format_timestamp(round.now.checked_add(round.lifetime).unwrap_or(Timestamp::MAX)),
-        conditions: vec![ready_condition(round, status, reason, message, before)],
+        conditions: vec![ready_condition(round, status, reason, message, previous_status)],
         lagging_kubelets: (lagging.iter().take(MOST_LAGGING))
             .map(|kubelet| LaggingKubelet {
                 node: kubelet.node.clone(),
@@ -87,11 +90,11 @@ pub(super) fn after_judgement(
 
 /// The status after the cluster could not be read for too long: the results stay with their date, and no target is
 /// ready.
-pub(super) fn after_failed_read(
+pub(super) fn status_after_failed_read(
     round: Round,
     spec: &ClusterSkewSpec,
     why: &str,
-    before: &ClusterSkewStatus,
+    previous_status: &ClusterSkewStatus,
 ) -> ClusterSkewStatus {
     let message = why.to_owned();
     let target_of = |target: &String| TargetStatus {
@@ -110,16 +113,16 @@ pub(super) fn after_failed_read(
     };
     ClusterSkewStatus {
         observed_generation: round.generation,
-        server_version: before.server_version.clone(),
-        evaluated_at: or_never(&before.evaluated_at),
-        valid_until: or_never(&before.valid_until),
+        server_version: previous_status.server_version.clone(),
+        evaluated_at: or_never(&previous_status.evaluated_at),
+        valid_until: or_never(&previous_status.valid_until),
         targets: spec.targets.iter().map(target_of).collect(),
         conditions: vec![ready_condition(
             round,
             "Unknown",
             READ_FAILED,
             message.clone(),
-            before,
+            previous_status,
         )],
         lagging_kubelets: Vec::new(),
         lagging_kubelets_total: 0,
@@ -142,10 +145,13 @@ fn target_status(judged: &JudgedTarget) -> TargetStatus {
             };
         }
     };
-    if is_reached(target, report) {
+    if is_target_reached(target, report) {
         return TargetStatus {
             reason: REACHED.to_owned(),
-            message: with_unseen_controllers(&format!("every kube-apiserver runs {target} or newer"), report),
+            message: append_why_k0s_controllers_are_unseen(
+                &format!("every kube-apiserver runs {target} or newer"),
+                report,
+            ),
             ..empty_target_status(target)
         };
     }
@@ -183,7 +189,7 @@ fn target_status(judged: &JudgedTarget) -> TargetStatus {
         verdict: report.verdict.name().to_owned(),
         ready,
         reason: reason.to_owned(),
-        message: with_unseen_controllers(&line, report),
+        message: append_why_k0s_controllers_are_unseen(&line, report),
         move_first: MoveFirst {
             nodes: saturating_i64(move_first.len()),
             pools,
@@ -193,20 +199,20 @@ fn target_status(judged: &JudgedTarget) -> TargetStatus {
     }
 }
 
-pub(super) fn is_reached(target: &str, report: &Report) -> bool {
+pub(super) fn is_target_reached(target: &str, report: &Report) -> bool {
     let is_unread = report.not_assessed.iter().any(Gap::hides_versions);
-    all_apiservers_run(
+    all_apiservers_run_at_least(
         target,
         report.control_plane.oldest,
         !is_unread || report.gate.allow_incomplete,
     )
 }
 
-/// Whether every kube-apiserver runs the `target` minor or a newer one. If not all of them were seen (`is_seen`), one may
+/// Whether every kube-apiserver runs the `target` minor or a newer one. Unless `are_all_seen`, one may
 /// be a minor below `oldest`, but no more.
-fn all_apiservers_run(target: &str, oldest: Option<Minor>, is_seen: bool) -> bool {
+fn all_apiservers_run_at_least(target: &str, oldest: Option<Minor>, are_all_seen: bool) -> bool {
     match (target.parse(), oldest) {
-        (Ok(Target::Minor(minor)), Some(oldest)) => minor < oldest || minor == oldest && is_seen,
+        (Ok(Target::Minor(minor)), Some(oldest)) => minor < oldest || minor == oldest && are_all_seen,
         _ => false,
     }
 }
@@ -229,9 +235,9 @@ fn ready_condition(
     status: &str,
     reason: &str,
     message: String,
-    before: &ClusterSkewStatus,
+    previous_status: &ClusterSkewStatus,
 ) -> Condition {
-    let same = before
+    let same = previous_status
         .conditions
         .iter()
         .find(|condition| condition.r#type == "Ready" && condition.status == status);
@@ -285,7 +291,7 @@ mod tests {
             valid_until: "2026-12-01T00:20:00Z".to_owned(),
             ..ClusterSkewStatus::default()
         };
-        let first = after_failed_read(round(1_800_000_000), &spec, "no answer", &before);
+        let first = status_after_failed_read(round(1_800_000_000), &spec, "no answer", &before);
         assert_eq!(first.valid_until, before.valid_until);
         assert!(
             first
@@ -299,9 +305,9 @@ mod tests {
             (ready.status.as_str(), ready.reason.as_str()),
             ("Unknown", "ReadFailed")
         );
-        let again = after_failed_read(round(1_800_000_600), &spec, "no answer", &first);
+        let again = status_after_failed_read(round(1_800_000_600), &spec, "no answer", &first);
         assert_eq!(again, first, "the time of a change is kept while nothing changes");
-        let never = after_failed_read(
+        let never = status_after_failed_read(
             round(1_800_000_000),
             &spec,
             "no answer",
@@ -320,7 +326,7 @@ mod tests {
             target: target.to_owned(),
             outcome: Ok(judge(snapshot, &options).unwrap()),
         }];
-        let mut status = after_judgement(round(1_800_000_000), &judged, &ClusterSkewStatus::default());
+        let mut status = status_after_judgement(round(1_800_000_000), &judged, &ClusterSkewStatus::default());
         (status.conditions.remove(0), judged[0].required_gaps().count())
     }
 
@@ -358,10 +364,17 @@ mod tests {
     fn only_a_minor_at_or_below_the_oldest_apiserver_is_reached() {
         let oldest = Some(Minor::new(36));
         for (target, reached) in [("1.35", true), ("1.36", true), ("1.37", false), ("next", false)] {
-            assert_eq!(all_apiservers_run(target, oldest, true), reached, "{target}");
+            assert_eq!(
+                all_apiservers_run_at_least(target, oldest, true),
+                reached,
+                "{target}"
+            );
         }
-        assert!(!all_apiservers_run("1.35", None, true));
+        assert!(!all_apiservers_run_at_least("1.35", None, true));
         let oldest = Some(Minor::new(35));
-        assert!(!all_apiservers_run("1.35", oldest, false) && all_apiservers_run("1.34", oldest, false));
+        assert!(
+            !all_apiservers_run_at_least("1.35", oldest, false)
+                && all_apiservers_run_at_least("1.34", oldest, false)
+        );
     }
 }

@@ -10,7 +10,7 @@ use super::message::Failure;
 use super::serve::build_query_parser;
 use super::server_flags::{AgentAction, AgentFlags};
 use super::{output, usage};
-use crate::agent::{AgentOptions, definition, run};
+use crate::agent::{AgentOptions, crd_yaml, run};
 use crate::collect::connect::ConnectError;
 use crate::collect::connect::settings::SettingsError;
 use crate::judge::{Origin, Unread};
@@ -22,20 +22,20 @@ const MIN_INTERVAL: Duration = Duration::from_secs(1);
 pub(super) fn run_agent(
     flags: &CommandLine,
     matches: &ArgMatches,
-    words: &[OsString],
-    typed: &AgentFlags,
+    arguments: &[OsString],
+    agent_flags: &AgentFlags,
 ) -> Result<u8, Failure> {
-    if matches!(typed.action, Some(AgentAction::Crd)) {
-        return output::print(definition().as_bytes());
+    if matches!(agent_flags.action, Some(AgentAction::Crd)) {
+        return output::print_and_succeed(crd_yaml().as_bytes());
     }
     let is_name = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '.';
-    if typed.name.is_empty() || !typed.name.chars().all(is_name) {
-        let name = typed.name.escape_debug();
+    if agent_flags.name.is_empty() || !agent_flags.name.chars().all(is_name) {
+        let name = agent_flags.name.escape_debug();
         return Err(usage::usage_error(format!(
             "invalid --name \"{name}\": use lower-case letters, digits, dashes and dots"
         )));
     }
-    if typed.interval < MIN_INTERVAL {
+    if agent_flags.interval < MIN_INTERVAL {
         return Err(usage::usage_error(
             "--interval is shorter than a second".to_owned(),
         ));
@@ -45,7 +45,7 @@ pub(super) fn run_agent(
             "the agent does not take --target: set spec.targets in the ClusterSkew resource".to_owned(),
         ));
     }
-    let program = build_query_parser(flags, matches, words)?;
+    let program = build_query_parser(flags, matches, arguments)?;
     let Origin::Live { connect, .. } = (program.parse)(&[], None)?.reading.origin else {
         return Err(usage::usage_error("the agent reads a live cluster".to_owned()));
     };
@@ -55,9 +55,9 @@ pub(super) fn run_agent(
         return Err(Unread::of(&error, &connect).into_error());
     }
     let options = AgentOptions {
-        name: typed.name.clone(),
-        interval: typed.interval,
-        probes: typed.probe_listen,
+        name: agent_flags.name.clone(),
+        interval: agent_flags.interval,
+        probes: agent_flags.probe_listen,
         connect: *connect,
     };
     run(program, options).map_err(|error| Failure::from_error(&error))?;

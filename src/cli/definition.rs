@@ -43,9 +43,9 @@ pub(super) fn hide_unaccepted_flags(mut command: clap::Command) -> clap::Command
 }
 
 /// Whether a command refuses this flag although it accepts the flag's group. The command's own error gives the reason.
-fn command_refuses_flag(command: &str, long: &str) -> bool {
+fn command_refuses_flag(command: &str, long_flag: &str) -> bool {
     matches!(
-        (command, long),
+        (command, long_flag),
         (
             "serve" | "agent",
             "preflight" | "verify" | "best-effort" | "rollout-file"

@@ -9,7 +9,7 @@ use crate::policy::question::{FailOn, Target};
 /// The target of the example if `--target` is not given.
 const TARGET: Minor = Minor::new(37);
 
-pub(super) fn input() -> Input {
+pub(super) fn example_cluster_dump() -> Input {
     Input::Bytes {
         name: "example".to_owned(),
         bytes: include_bytes!("demo.yaml"),
@@ -17,7 +17,7 @@ pub(super) fn input() -> Input {
 }
 
 /// The flags with the example's own defaults: a target that shows a path, and a gate that fails only with `--preflight`.
-pub(super) fn with_defaults(mut flags: CommandLine) -> CommandLine {
+pub(super) fn with_demo_defaults(mut flags: CommandLine) -> CommandLine {
     if !flags.target.rollback {
         flags.target.target = flags.target.target.or(Some(Target::Minor(TARGET)));
     }

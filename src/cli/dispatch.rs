@@ -29,14 +29,14 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         .file_stem()
         .is_some_and(|name| name == COMPLETE_NAME);
     if is_completer {
-        return completion::complete(&arguments);
+        return completion::print_completions(&arguments);
     }
     if arguments.first().is_some_and(|word| word == "__complete") {
-        return completion::complete(&arguments[1..]);
+        return completion::print_completions(&arguments[1..]);
     }
     let outcome = dispatch(&arguments);
     #[cfg(feature = "live")]
-    crate::collect::connect::end_logins();
+    crate::collect::connect::kill_running_credential_plugins();
     match outcome {
         Ok(code) => ExitCode::from(code),
         Err(failure) => {
@@ -68,8 +68,8 @@ fn dispatch(arguments: &[OsString]) -> Result<u8, Failure> {
         }
     }
     match &flags.command {
-        None => judge::run(&flags, &matches, false),
-        Some(Command::Demo) => judge::run(&demo::with_defaults(flags), &matches, true),
+        None => judge::judge_and_report(&flags, &matches, false),
+        Some(Command::Demo) => judge::judge_and_report(&demo::with_demo_defaults(flags), &matches, true),
         Some(Command::Explain { key }) => explain::explain(&flags, &matches, key.as_deref()),
         Some(Command::Save { file, force, redact }) => {
             let wanted = save::SaveOptions {
@@ -77,12 +77,12 @@ fn dispatch(arguments: &[OsString]) -> Result<u8, Failure> {
                 force: *force,
                 redact: *redact,
             };
-            save::save(&flags, &matches, &wanted)
+            save::save_cluster_dump(&flags, &matches, &wanted)
         }
-        Some(Command::Wait(typed)) => super::wait::wait(&flags, &matches, typed),
+        Some(Command::Wait(typed)) => super::wait::wait_for_conditions(&flags, &matches, typed),
         Some(Command::Completion { shell, install }) => completion::print_or_install_script(*shell, *install),
         #[cfg(feature = "server")]
-        Some(Command::Serve(typed)) => serve::serve(&flags, &matches, arguments, typed),
+        Some(Command::Serve(typed)) => serve::run_http_server(&flags, &matches, arguments, typed),
         #[cfg(feature = "server")]
         Some(Command::Agent(typed)) => agent::run_agent(&flags, &matches, arguments, typed),
         Some(Command::Man) => print_man_page(),
@@ -155,5 +155,5 @@ fn print_help_or_usage_error(error: &clap::Error, words: &[OsString]) -> Result<
 fn print_man_page() -> Result<u8, Failure> {
     let page = help::man_page()
         .map_err(|error| Failure::new("cannot write the man page").because(error.to_string()))?;
-    output::print(&page)
+    output::print_and_succeed(&page)
 }

@@ -7,7 +7,7 @@ use super::definition::{is_accepted_by_every_command, typed_flags_in_groups};
 use super::flags::{CommandLine, group};
 use super::message::Failure;
 use super::{output, request, sources, usage};
-use crate::ci_commands::{Escapes, without_commands};
+use crate::ci_commands::{Escapes, escape_ci_runner_commands};
 use crate::policy::rules;
 use crate::typed_words::correction_for_typo;
 use crate::{render, risks};
@@ -35,8 +35,10 @@ pub(super) fn explain(flags: &CommandLine, matches: &ArgMatches, key: Option<&st
         }
         None | Some("rules" | "risks") => render::explain::list(&style, &mut text),
         Some("waivers") => render::explain::waivers(&style, &mut text),
-        Some("policy-file") => render::explain::policy_file(&style, &mut text),
-        Some(key) if render::explain::is_platform(key) => render::explain::platform(key, &style, &mut text),
+        Some("policy-file") => render::explain::write_policy_file_explanation(&style, &mut text),
+        Some(key) if render::explain::is_platform(key) => {
+            render::explain::write_platform_explanation(key, &style, &mut text)
+        }
         Some(key) => {
             // The key of a risk may also fit the pattern of a rule.
             let subject = match risks::check_named(key) {
@@ -61,13 +63,15 @@ pub(super) fn explain(flags: &CommandLine, matches: &ArgMatches, key: Option<&st
             };
             match subject {
                 Subject::Rule(rule) => render::explain::rule(rule, report.as_deref(), &style, &mut text),
-                Subject::Risk(check) => render::explain::risk(check, report.as_ref(), &style, &mut text),
+                Subject::Risk(check) => {
+                    render::explain::write_risk_explanation(check, report.as_ref(), &style, &mut text)
+                }
             }
         }
     };
     written.map_err(|error| Failure::new("cannot write the explanation").because(error.to_string()))?;
     let text = String::from_utf8(text).expect("an explanation is text");
-    output::print(without_commands(&text, Escapes::SHOWN).as_bytes())
+    output::print_and_succeed(escape_ci_runner_commands(&text, Escapes::SHOWN).as_bytes())
 }
 
 fn unknown_key_error(key: &str) -> Failure {

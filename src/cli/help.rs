@@ -85,7 +85,8 @@ pub fn flag_tables(shared: bool, commands: &[&str]) -> String {
         groups.push((format!("`{}`", command.get_name()), own.collect()));
     }
     let table = |(title, flags): &(String, Vec<&Arg>)| {
-        let (named, described): (Vec<&Arg>, Vec<&Arg>) = flags.iter().partition(|it| is_as_in_kubectl(it));
+        let (named, described): (Vec<&Arg>, Vec<&Arg>) =
+            flags.iter().partition(|it| is_same_flag_as_in_kubectl(it));
         let rows: String = described.into_iter().map(markdown_row_for_flag).collect();
         let table = format!("## {title}\n\n| Flag | Effect |\n| --- | --- |\n{rows}");
         if named.is_empty() {
@@ -108,7 +109,7 @@ pub fn flag_tables(shared: bool, commands: &[&str]) -> String {
 
 /// Whether a flag is one of kubectl's, with the same meaning and default. The manual lists such flags without a
 /// description.
-fn is_as_in_kubectl(flag: &Arg) -> bool {
+fn is_same_flag_as_in_kubectl(flag: &Arg) -> bool {
     flag.get_help_heading() == Some(group::CONNECTION)
         && !matches!(
             flag.get_long(),

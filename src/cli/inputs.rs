@@ -79,7 +79,7 @@ pub(super) struct Inputs {
 }
 
 impl Inputs {
-    pub(super) fn of(flags: &CommandLine) -> Self {
+    pub(super) fn from_flags(flags: &CommandLine) -> Self {
         let (target, connection) = (&flags.target, &flags.connection);
         let dumps = dump_inputs(flags).into_iter().map(|input| match input {
             Input::Path(path) => path,

@@ -10,8 +10,8 @@ use clap::ArgMatches;
 
 use super::definition::typed_flags_in_groups;
 use super::flags::{CommandLine, group};
-use super::fleet::judge::{JudgedFleet, judge_all, judge_member};
-use super::fleet::members::members;
+use super::fleet::judge::{JudgedFleet, judge_member, read_and_judge_clusters};
+use super::fleet::members::members_from_flags;
 use super::message::Failure;
 use super::request::{self, Showing};
 use super::sources;
@@ -73,7 +73,11 @@ fn check_flags_and_terminal(flags: &CommandLine, matches: &ArgMatches) -> Result
 }
 
 /// Shows the view, and returns the exit code.
-pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result<u8, Failure> {
+pub(super) fn run_interactive_view(
+    flags: &CommandLine,
+    matches: &ArgMatches,
+    is_example: bool,
+) -> Result<u8, Failure> {
     check_flags_and_terminal(flags, matches)?;
     let (options, showing) = (
         request::options_from_flags(flags)?,
@@ -119,7 +123,7 @@ fn show_one_cluster(reading: &Reading, options: &Options, showing: &Showing) -> 
     let end = session.show(&mut app).map_err(|error| terminal_error(&error))?;
     drop(session);
     if let (End::Quit, Some(words)) = (end, app.summary_after_exit(&theme(showing))) {
-        output::print(words.as_bytes())?;
+        output::print_and_succeed(words.as_bytes())?;
     }
     Ok(end)
 }
@@ -131,13 +135,13 @@ fn show_cluster_list(
     options: &Options,
     showing: &Showing,
 ) -> Result<End, Failure> {
-    let members = members(flags, matches)?;
+    let members = members_from_flags(flags, matches)?;
     let mut read_at = vec![Instant::now(); members.len()];
     let Some(JudgedFleet {
         fleet,
         masker,
         mut kept,
-    }) = judge_all(flags, &members, options)?
+    }) = read_and_judge_clusters(flags, &members, options)?
     else {
         return Ok(End::Interrupted);
     };
@@ -167,7 +171,7 @@ fn show_cluster_list(
             .with_fleet_names(names.clone());
         #[cfg(feature = "live")]
         if let Some(updates) = Updates::of(&member.reading) {
-            app.connect();
+            app.mark_as_connecting();
             send_updates_to_view(updates, &session);
         }
         match session.show(&mut app).map_err(|error| terminal_error(&error))? {
@@ -177,7 +181,7 @@ fn show_cluster_list(
         let (engine, as_of) = app.close();
         let judged = judge_member(member, options, engine.snapshot.clone());
         (kept[index], read_at[index]) = (judged.is_ok().then_some(engine.snapshot), as_of);
-        clusters.renew(index, judged.map_err(|failure| failure.line()));
+        clusters.replace_cluster_row(index, judged.map_err(|failure| failure.line()));
     }
 }
 
@@ -203,7 +207,7 @@ fn start_session(showing: &Showing) -> Result<Session<Snapshot>, Failure> {
 }
 
 fn theme(showing: &Showing) -> Theme {
-    Theme::new(showing.style.color, showing.style.utf8).masking(&CREDENTIALS)
+    Theme::new(showing.style.color, showing.style.utf8).with_credential_masker(&CREDENTIALS)
 }
 
 fn add_credentials_to_mask(masker: &Masker) {
@@ -220,8 +224,8 @@ fn terminal_error(error: &std::io::Error) -> Failure {
 /// Starts a thread that sends the changes of a live cluster to the view that is shown next, until that view is closed.
 #[cfg(feature = "live")]
 fn send_updates_to_view(mut updates: Updates, session: &Session<Snapshot>) {
-    updates.follower.leave_terminal();
-    let feed = session.feed();
+    updates.follower.stop_messages_and_prompts();
+    let feed = session.feed_for_next_view();
     std::thread::spawn(move || updates.all(|update| feed.send(update)));
 }
 
@@ -289,22 +293,27 @@ impl Host for Engine<'_> {
     }
 }
 
-fn write_export_file(showing: &Showing, path: &Path, bytes: &[u8], replace: bool) -> Result<Written, String> {
+fn write_export_file(
+    showing: &Showing,
+    path: &Path,
+    bytes: &[u8],
+    may_overwrite: bool,
+) -> Result<Written, String> {
     showing
         .inputs
         .reject_overwrites([path])
         .map_err(|failure| failure.line())?;
-    if !replace && path.exists() {
+    if !may_overwrite && path.exists() {
         return Ok(Written::Exists);
     }
     output::write_file(path, bytes).map_err(|error| Failure::from_error(&error).line())?;
     Ok(Written::Done)
 }
 
-fn judge_for_view(seen: &ReadCluster, mut options: Options, ask: &Ask<'_>) -> Result<Judgement, String> {
+fn judge_for_view(cluster: &ReadCluster, mut options: Options, ask: &Ask<'_>) -> Result<Judgement, String> {
     options.question.target.clone_from(&ask.target);
     options.question.waivers.today = today();
 
     options.assume = ask.assume.to_vec();
-    (seen.clone().judge(&options, ask.done)).map_err(|failure| failure.line())
+    (cluster.clone().judge(&options, ask.done)).map_err(|failure| failure.line())
 }

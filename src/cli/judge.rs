@@ -12,12 +12,16 @@ use crate::inventory::version::Version;
 use crate::judge::Unread;
 
 /// Judges the cluster that the flags name, shows the report and returns the exit code of the gate.
-pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result<u8, Failure> {
+pub(super) fn judge_and_report(
+    flags: &CommandLine,
+    matches: &ArgMatches,
+    is_example: bool,
+) -> Result<u8, Failure> {
     let watches = flags.output.watch || flags.output.until.is_some();
     warn_of_assumed_patch(matches);
     if flags.output.interactive {
         #[cfg(feature = "tui")]
-        return super::interactive::run(flags, matches, is_example);
+        return super::interactive::run_interactive_view(flags, matches, is_example);
         #[cfg(not(feature = "tui"))]
         return Err(
             Failure::new("this kubectl skew was built without the feature tui, which -i needs")
@@ -40,15 +44,15 @@ pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -
         request::warn_without_target(&flags.target, None);
     }
     if flags.fleet.is_asked_for() {
-        return fleet::judge(flags, matches);
+        return fleet::judge_and_report_clusters(flags, matches);
     }
     let mut reading = request::reading_from_flags(flags, matches, is_example)?;
     let options = request::options_from_flags(flags)?;
     let showing = request::showing_from_flags(flags);
-    showing.check_files()?;
+    showing.reject_overwriting_output_files()?;
     #[cfg(feature = "live")]
     if watches {
-        return super::watch::watch(&reading, options, &showing, flags.output.until);
+        return super::watch::watch_and_print_reports(&reading, options, &showing, flags.output.until);
     }
     memory::replace_object_cap_with_memory_limit(&mut reading);
     let snapshot = match sources::read_cluster(&reading) {

@@ -4,7 +4,7 @@
 use std::fmt::Write as _;
 use std::io::Write as _;
 
-use crate::ci_commands::{Escapes, without_commands};
+use crate::ci_commands::{Escapes, escape_ci_runner_commands};
 pub(super) use crate::judge::Error as Failure;
 use crate::progress_line::Stderr;
 use crate::render::escape::{ascii, visible};
@@ -43,9 +43,9 @@ pub(super) fn report_panics() {
 }
 
 /// The error for a panic: a bug in this program, with a hint on where to report it.
-fn internal_error(said: &str, place: &str) -> Failure {
+fn internal_error(panic_message: &str, source_location: &str) -> Failure {
     Failure::new("internal error, no verdict")
-        .because(format!("{said} ({place})"))
+        .because(format!("{panic_message} ({source_location})"))
         .hint(format!(
             "Please report it: {}/issues (attach the dump, if there is one: kubectl skew save FILE --redact -f DUMP)",
             env!("CARGO_PKG_REPOSITORY")
@@ -59,12 +59,12 @@ pub(super) fn warn(message: &str) {
 
 /// A writer to standard error that puts the name of the cluster before each line. It is used when several clusters are
 /// read at once.
-pub(super) struct Prefixed {
+pub(super) struct PrefixedStderr {
     name: String,
     line: Vec<u8>,
 }
 
-impl Prefixed {
+impl PrefixedStderr {
     pub(super) fn new(name: &str) -> Self {
         Self {
             name: visible(name).into_owned(),
@@ -73,7 +73,7 @@ impl Prefixed {
     }
 }
 
-impl std::io::Write for Prefixed {
+impl std::io::Write for PrefixedStderr {
     fn write(&mut self, bytes: &[u8]) -> std::io::Result<usize> {
         self.line.extend_from_slice(bytes);
         while let Some(end) = self.line.iter().position(|byte| *byte == b'\n') {
@@ -100,7 +100,7 @@ pub(super) fn print_note(line: &str, is_utf8: bool) {
 
 /// Writes to standard error. If it is closed, nothing can be reported.
 fn write_to_stderr(text: &str) {
-    let text = without_commands(text, Escapes::SHOWN);
+    let text = escape_ci_runner_commands(text, Escapes::SHOWN);
     let _ = Stderr.write_all(text.as_bytes());
 }
 

@@ -67,7 +67,7 @@ impl From<OutputError> for Failure {
 }
 
 /// Prints the output of a command that has no gate, and returns exit code 0.
-pub(super) fn print(bytes: &[u8]) -> Result<u8, Failure> {
+pub(super) fn print_and_succeed(bytes: &[u8]) -> Result<u8, Failure> {
     write_stdout(bytes)?;
     Ok(0)
 }

@@ -91,7 +91,7 @@ fn origin_from_flags(flags: &CommandLine, matches: &ArgMatches, is_example: bool
         .into_iter()
         .find(|flag| !is_accepted_by_every_command(flag));
     if is_example {
-        return Ok(Origin::Example(demo::input()));
+        return Ok(Origin::Example(demo::example_cluster_dump()));
     }
     if inputs.is_empty() {
         return Ok(live_origin(flags));
@@ -155,7 +155,7 @@ fn live_origin(_flags: &CommandLine) -> Origin {
 }
 
 /// Rejects flags that have no meaning for a rollback.
-fn check_rollback(flags: &TargetFlags) -> Result<(), Failure> {
+fn reject_rollback_conflicts(flags: &TargetFlags) -> Result<(), Failure> {
     if !flags.rollback {
         return Ok(());
     }
@@ -183,7 +183,7 @@ fn check_rollback(flags: &TargetFlags) -> Result<(), Failure> {
 }
 
 /// Rejects flags that ask for the opposite of `--lockstep`.
-fn check_lockstep(flags: &TargetFlags) -> Result<(), Failure> {
+fn reject_lockstep_conflicts(flags: &TargetFlags) -> Result<(), Failure> {
     let other = match (flags.lockstep, flags.keep_rollback, flags.finish_nodes) {
         (Some(true), true, _) => "--keep-rollback, which upgrades nodes as late as possible",
         (Some(true), _, Some(false)) => "--finish-nodes=false, which leaves nodes behind",
@@ -196,7 +196,7 @@ fn check_lockstep(flags: &TargetFlags) -> Result<(), Failure> {
 
 /// Rejects `--verify` without a fixed version as the target, because `next` and `+N` mean another version after the
 /// upgrade. Also rejects it with `--best-effort` or `--assume`, which could pass without checking what runs.
-fn check_verify(flags: &CommandLine) -> Result<(), Failure> {
+fn reject_verify_conflicts(flags: &CommandLine) -> Result<(), Failure> {
     let why = match flags.target.target {
         _ if !flags.gate.verify => return Ok(()),
         None | Some(Target::Next | Target::Plus(_)) => {
@@ -213,7 +213,7 @@ fn check_verify(flags: &CommandLine) -> Result<(), Failure> {
 
 /// Rejects `--preflight` without a target, with `--verify` or `--rollback`, and with flags that would let it say GO
 /// despite a blocker or without a verdict.
-fn check_preflight(flags: &CommandLine) -> Result<(), Failure> {
+fn reject_preflight_conflicts(flags: &CommandLine) -> Result<(), Failure> {
     let (gate, target) = (&flags.gate, &flags.target);
     let other = match () {
         () if !gate.preflight => return Ok(()),
@@ -256,17 +256,17 @@ pub(super) fn warn_without_target(flags: &TargetFlags, running: Option<Minor>) {
 
 /// The options of the check and the plan, from the flags and the files that they name. Flags that conflict are rejected.
 pub(super) fn options_from_flags(flags: &CommandLine) -> Result<Options, Failure> {
-    check_preflight(flags)?;
-    check_rollback(&flags.target)?;
-    check_lockstep(&flags.target)?;
-    check_verify(flags)?;
+    reject_preflight_conflicts(flags)?;
+    reject_rollback_conflicts(&flags.target)?;
+    reject_lockstep_conflicts(&flags.target)?;
+    reject_verify_conflicts(flags)?;
     let rollout = read_rollout_names(flags)?;
     let policy = match &flags.target.policy_file {
         Some(file) => PolicyChoice::File(read_policy_file(file)?),
         None => flags.target.policy.clone(),
     };
     Ok(Options {
-        typed_flags: typed_flags(flags, rollout.as_deref()),
+        typed_flags: flags_to_repeat_in_commands(flags, rollout.as_deref()),
         question: Question {
             target: flags.target.target.clone(),
             fail_on: flags.gate.fail_on,
@@ -301,7 +301,7 @@ pub(super) fn options_from_flags(flags: &CommandLine) -> Result<Options, Failure
 
 /// The flags that printed commands must repeat, for [`Options::typed_flags`]. A rollout list that came from a pipe cannot
 /// be read again, so its names are written out.
-fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> RunFlags {
+fn flags_to_repeat_in_commands(flags: &CommandLine, rollout_names: Option<&[String]>) -> RunFlags {
     let target = &flags.target;
     let is_pipe = |file: &Path| is_dash(file) || small_file::is_pipe(file);
     let rollout_file = target.rollout_file.as_ref().filter(|file| !is_pipe(file));
@@ -312,7 +312,7 @@ fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> RunFlags {
     for (flag, file) in files {
         typed.add_file(flag, file, is_pipe(file));
     }
-    let names = rollout
+    let names = rollout_names
         .filter(|_| rollout_file.is_none())
         .unwrap_or(&target.rollout);
     typed.add(Flag::Rollout, names.iter().map(|name| name.trim()));
@@ -390,7 +390,7 @@ fn read_file_or_stdin(file: &Path) -> std::io::Result<String> {
 
 /// The format, the style and the output files of the report, from the flags and the terminal.
 pub(super) fn showing_from_flags(flags: &CommandLine) -> Showing {
-    let (inputs, flags) = (Inputs::of(flags), &flags.output);
+    let (inputs, flags) = (Inputs::from_flags(flags), &flags.output);
     let terminal = Terminal::of_stdout();
     let color = terminal::is_colored(flags.color, terminal.shows_color, |name| std::env::var_os(name));
     let fold = flags.fold.or_else(|| flags.no_fold.map(|no_fold| !no_fold));
@@ -418,7 +418,7 @@ pub(super) fn showing_from_flags(flags: &CommandLine) -> Showing {
 
 impl Showing {
     /// Rejects files that would replace an input or each other.
-    pub(super) fn check_files(&self) -> Result<(), Failure> {
+    pub(super) fn reject_overwriting_output_files(&self) -> Result<(), Failure> {
         self.inputs
             .reject_overwrites(self.files.iter().map(|file| file.path.as_path()))
     }

@@ -12,8 +12,8 @@ use super::message::{self, Failure};
 use super::{output, request, sources};
 use crate::ci_commands::{CommandFree, Escapes};
 use crate::collect::save;
-use crate::collect::save::is_saved;
-use crate::inventory::component_pod::is_only_for_risks;
+use crate::collect::save::is_written_by_save;
+use crate::inventory::component_pod::is_kept_only_for_risk_checks;
 use crate::inventory::daemon_set::reported_gaps;
 use crate::inventory::gap::GapReason;
 use crate::render::{escape, sentences};
@@ -28,7 +28,7 @@ pub(super) struct SaveOptions<'a> {
 }
 
 /// Reads the cluster and writes it as a saved dump.
-pub(super) fn save(
+pub(super) fn save_cluster_dump(
     flags: &CommandLine,
     matches: &ArgMatches,
     wanted: &SaveOptions<'_>,
@@ -36,8 +36,8 @@ pub(super) fn save(
     let SaveOptions { file, force, redact } = *wanted;
     let mut reading = request::reading_from_flags(flags, matches, false)?;
     let is_stdout = is_dash(file);
-    Inputs::of(flags).reject_overwrites((!is_stdout).then_some(file))?;
-    let is_foreign = || file.is_file() && !File::open(file).is_ok_and(is_saved);
+    Inputs::from_flags(flags).reject_overwrites((!is_stdout).then_some(file))?;
+    let is_foreign = || file.is_file() && !File::open(file).is_ok_and(is_written_by_save);
     if !force && !is_stdout && is_foreign() {
         return Err(Failure::new(format!(
             "{} exists already and is not a saved dump",
@@ -75,7 +75,11 @@ pub(super) fn save(
     }
     output::write_files([(file, content)])?;
     let nodes = sentences::count(observed.nodes.items().len(), "node");
-    let pods = observed.pods.items().iter().filter(|pod| !is_only_for_risks(pod));
+    let pods = observed
+        .pods
+        .items()
+        .iter()
+        .filter(|pod| !is_kept_only_for_risk_checks(pod));
     let pods = sentences::count(pods.count(), "component pod");
     let share = if redact {
         "names are replaced by stand-ins, so it is safe to share"

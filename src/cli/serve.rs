@@ -18,18 +18,18 @@ use crate::serve::openapi::{self, Parameter};
 use crate::serve::question::{Program, Question};
 
 /// Starts the server and runs it until it is stopped.
-pub(super) fn serve(
+pub(super) fn run_http_server(
     flags: &CommandLine,
     matches: &ArgMatches,
-    words: &[OsString],
-    typed: &ServeFlags,
+    arguments: &[OsString],
+    serve_flags: &ServeFlags,
 ) -> Result<u8, Failure> {
-    if let Some(ServeAction::Openapi) = typed.action {
-        return output::print(
+    if let Some(ServeAction::Openapi) = serve_flags.action {
+        return output::print_and_succeed(
             openapi::document(&query_flags().map(openapi_parameter).collect::<Vec<_>>()).as_bytes(),
         );
     }
-    let options = typed.options();
+    let options = serve_flags.to_serve_options();
     let mut naming = typed_flags_in_groups(matches, &[group::CONNECTION]).into_iter();
     if !options.contexts.is_empty()
         && let Some(flag) = naming.find(|flag| flag == "--cluster" || flag == "--server")
@@ -39,7 +39,7 @@ pub(super) fn serve(
         );
         return Err(usage::usage_error(what).hint("choose the server's own cluster with --context NAME"));
     }
-    crate::serve::serve(build_query_parser(flags, matches, words)?, options).map_err(|error| {
+    crate::serve::serve(build_query_parser(flags, matches, arguments)?, options).map_err(|error| {
         let failure = Failure::from_error(&error);
         match error.hint() {
             Some(hint) => failure.hint(hint),
@@ -99,7 +99,8 @@ pub(super) fn build_query_parser(
     request::options_from_flags(flags)?;
     Ok(Program {
         parse: Box::new(move |query, context| {
-            let mut question = parse_question(command_line_for_query(&started_with, query, context)?)?;
+            let mut question =
+                parse_request_arguments(command_line_for_query(&started_with, query, context)?)?;
             if let Origin::Live { connect, .. } = &mut question.reading.origin {
                 connect.shared.kept_context.clone_from(&kept_context);
             }
@@ -137,7 +138,7 @@ fn command_line_for_query(
 
 /// Parses the command line of one request. The policy file and the waivers are read for each request, so that a change to
 /// them needs no restart.
-fn parse_question(words: Vec<OsString>) -> Result<Question, Failure> {
+fn parse_request_arguments(words: Vec<OsString>) -> Result<Question, Failure> {
     let mistake = |error: clap::Error| usage::failure_from_clap_error(&error, command());
     let matches = command().clone().try_get_matches_from(words).map_err(mistake)?;
     let flags = CommandLine::from_arg_matches(&matches).map_err(mistake)?;

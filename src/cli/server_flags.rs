@@ -61,7 +61,7 @@ pub(super) enum ServeAction {
 }
 
 impl ServeFlags {
-    pub(super) fn options(&self) -> ServeOptions {
+    pub(super) fn to_serve_options(&self) -> ServeOptions {
         let tls = self.tls_cert_file.clone().zip(self.tls_key_file.clone());
         ServeOptions {
             listen: self.listen,

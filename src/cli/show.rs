@@ -33,7 +33,7 @@ pub(super) fn write_files_and_notes(judgement: &Judgement, showing: &Showing) ->
         message::warn(&warning);
     }
     if showing.format == Format::Runbook && judgement.target.is_none() && judgement.reached().is_none() {
-        let flags = sentences::repair_flags(judgement).unwrap_or_else(|| "--target next".to_owned());
+        let flags = sentences::flags_for_repair_plan(judgement).unwrap_or_else(|| "--target next".to_owned());
         message::warn(&format!("a runbook has steps only with a target: add {flags}"));
     }
     let style = showing.file_style();

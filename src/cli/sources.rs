@@ -21,12 +21,16 @@ pub(super) fn print_snapshot_warnings(snapshot: &Snapshot) {
     }
 }
 
-/// Warns if `--check-drains` was typed, and the drains could not be checked completely. `prefix` names one of many
+/// Warns if `--check-drains` was typed, and the drains could not be checked completely. `cluster_prefix` names one of many
 /// clusters.
-pub(super) fn warn_of_unchecked_drains(snapshot: &Snapshot, is_typed: bool, prefix: &str) {
-    for unchecked in risks::unchecked_drains(&snapshot.observed.extras).filter(|_| is_typed) {
+pub(super) fn warn_of_unchecked_drains(
+    snapshot: &Snapshot,
+    has_check_drains_flag: bool,
+    cluster_prefix: &str,
+) {
+    for unchecked in risks::unchecked_drains(&snapshot.observed.extras).filter(|_| has_check_drains_flag) {
         let reason = sentences::risk::unchecked(&unchecked);
-        message::warn(&snapshot.masker.mask(&format!("{prefix}{reason}")));
+        message::warn(&snapshot.masker.mask(&format!("{cluster_prefix}{reason}")));
     }
 }
 
@@ -49,7 +53,7 @@ pub(super) fn exit_on_interrupt() {
         {
             // The reads handle Ctrl-C too and restore the terminal; this ends a run that is doing something else.
             std::thread::sleep(std::time::Duration::from_millis(100));
-            crate::collect::connect::end_logins();
+            crate::collect::connect::kill_running_credential_plugins();
             let _no_more_files = super::output::remove_temporary_files();
             #[expect(clippy::exit, reason = "the main thread may be in any stage")]
             std::process::exit(i32::from(INTERRUPTED));

@@ -51,29 +51,29 @@ fn enable_escape_codes() -> bool {
 pub(super) fn is_colored(
     flag: Color,
     is_terminal: bool,
-    variable: impl Fn(&str) -> Option<OsString>,
+    read_env_var: impl Fn(&str) -> Option<OsString>,
 ) -> bool {
     match flag {
         Color::Always => true,
         Color::Never => false,
         Color::Auto => {
-            if variable("NO_COLOR").is_some() {
+            if read_env_var("NO_COLOR").is_some() {
                 return false;
             }
-            if variable("CLICOLOR_FORCE").is_some_and(|value| !value.is_empty() && value != "0") {
+            if read_env_var("CLICOLOR_FORCE").is_some_and(|value| !value.is_empty() && value != "0") {
                 return true;
             }
-            is_terminal && variable("TERM").is_none_or(|term| term != "dumb")
+            is_terminal && read_env_var("TERM").is_none_or(|term| term != "dumb")
         }
     }
 }
 
 /// Whether the locale is UTF-8. As POSIX defines it, the first of `LC_ALL`, `LC_CTYPE` and `LANG` that is set decides.
 /// Windows has no such variables and prints UTF-8.
-pub(super) fn is_utf8(variable: impl Fn(&str) -> Option<OsString>) -> bool {
+pub(super) fn is_utf8(read_env_var: impl Fn(&str) -> Option<OsString>) -> bool {
     let set = ["LC_ALL", "LC_CTYPE", "LANG"]
         .into_iter()
-        .filter_map(variable)
+        .filter_map(read_env_var)
         .find(|value| !value.is_empty());
     match set {
         Some(locale) => {

@@ -20,7 +20,7 @@ use crate::render::{Format, GroupBy, SortBy, UnknownFormat, View};
 use crate::typed_words::duration;
 
 /// A parser that accepts one of these words, and returns the value that is paired with it.
-fn one_of_words<T: Copy + Send + Sync + 'static>(
+fn keyword_parser<T: Copy + Send + Sync + 'static>(
     words: impl IntoIterator<Item = (&'static str, T)>,
 ) -> impl TypedValueParser<Value = T> {
     let words: Vec<_> = words.into_iter().collect();
@@ -35,40 +35,40 @@ fn one_of_words<T: Copy + Send + Sync + 'static>(
 }
 
 /// A parser for a path that may be empty. As with kubectl's flags, an empty path means none.
-pub(super) fn path_or_none() -> impl TypedValueParser<Value = PathBuf> {
+pub(super) fn path_or_none_parser() -> impl TypedValueParser<Value = PathBuf> {
     OsStringValueParser::new().map(PathBuf::from)
 }
 
 /// Boolean flags as in kubectl: `--flag`, `--flag=true` or `--flag=false`.
 pub(super) trait Switch {
     /// Makes the argument a boolean flag that is false if it is not given.
-    fn switch(self) -> Self;
+    fn boolean_flag(self) -> Self;
     /// Makes the argument a boolean flag that is `None` if it is not given.
-    fn optional_switch(self) -> Self;
+    fn optional_boolean_flag(self) -> Self;
 }
 
 impl Switch for clap::Arg {
-    fn switch(self) -> Self {
-        self.optional_switch()
+    fn boolean_flag(self) -> Self {
+        self.optional_boolean_flag()
             .required(false)
             .default_value("false")
             .hide_default_value(true)
     }
 
-    fn optional_switch(self) -> Self {
+    fn optional_boolean_flag(self) -> Self {
         self.action(clap::ArgAction::Set)
             .num_args(0..=1)
             .require_equals(true)
             .default_missing_value("true")
-            .value_parser(boolean())
+            .value_parser(boolean_parser())
             .value_name("BOOL")
             .hide_possible_values(true)
     }
 }
 
 /// A parser for a boolean, in the spellings that kubectl accepts.
-fn boolean() -> impl TypedValueParser<Value = bool> {
-    one_of_words([
+fn boolean_parser() -> impl TypedValueParser<Value = bool> {
+    keyword_parser([
         ("true", true),
         ("false", false),
         ("1", true),
@@ -84,16 +84,16 @@ fn boolean() -> impl TypedValueParser<Value = bool> {
     ])
 }
 
-pub(super) fn format() -> impl TypedValueParser<Value = Format> {
-    one_of_words(Format::ALL.into_iter().map(|format| (format.name(), format)))
+pub(super) fn format_parser() -> impl TypedValueParser<Value = Format> {
+    keyword_parser(Format::ALL.into_iter().map(|format| (format.name(), format)))
 }
 
-pub(super) fn pattern() -> impl TypedValueParser<Value = Pattern> {
+pub(super) fn pattern_parser() -> impl TypedValueParser<Value = Pattern> {
     StringValueParser::new().try_map(|typed| typed.parse::<Pattern>())
 }
 
 /// A parser for a duration above zero.
-pub(super) fn time_limit() -> impl TypedValueParser<Value = Duration> {
+pub(super) fn time_limit_parser() -> impl TypedValueParser<Value = Duration> {
     StringValueParser::new().try_map(|typed| match duration(&typed) {
         Ok(Duration::ZERO) => Err("the time limit must be above zero: use 30s or 2m".to_owned()),
         parsed => parsed,
@@ -107,12 +107,12 @@ pub(super) enum Until {
     Changed,
 }
 
-pub(super) fn until() -> impl TypedValueParser<Value = Until> {
-    one_of_words([("ready", Until::Ready), ("changed", Until::Changed)])
+pub(super) fn until_parser() -> impl TypedValueParser<Value = Until> {
+    keyword_parser([("ready", Until::Ready), ("changed", Until::Changed)])
 }
 
-pub(super) fn fail_on() -> impl TypedValueParser<Value = FailOn> {
-    one_of_words([
+pub(super) fn fail_on_parser() -> impl TypedValueParser<Value = FailOn> {
+    keyword_parser([
         ("blocker", FailOn::Severity(Severity::Blocker)),
         ("warning", FailOn::Severity(Severity::Warning)),
         ("never", FailOn::Never),
@@ -127,20 +127,20 @@ pub(super) enum NodeStep {
     Max,
 }
 
-pub(super) fn node_step() -> impl TypedValueParser<Value = NodeStep> {
-    one_of_words([("one", NodeStep::One), ("max", NodeStep::Max)])
+pub(super) fn node_step_parser() -> impl TypedValueParser<Value = NodeStep> {
+    keyword_parser([("one", NodeStep::One), ("max", NodeStep::Max)])
 }
 
-pub(super) fn color() -> impl TypedValueParser<Value = Color> {
-    one_of_words([
+pub(super) fn color_parser() -> impl TypedValueParser<Value = Color> {
+    keyword_parser([
         ("auto", Color::Auto),
         ("always", Color::Always),
         ("never", Color::Never),
     ])
 }
 
-pub(super) fn sort_by() -> impl TypedValueParser<Value = SortBy> {
-    one_of_words([
+pub(super) fn sort_by_parser() -> impl TypedValueParser<Value = SortBy> {
+    keyword_parser([
         ("name", SortBy::Name),
         ("pool", SortBy::Pool),
         ("version", SortBy::Version),
@@ -148,16 +148,16 @@ pub(super) fn sort_by() -> impl TypedValueParser<Value = SortBy> {
     ])
 }
 
-pub(super) fn group_by() -> impl TypedValueParser<Value = GroupBy> {
-    one_of_words([
+pub(super) fn group_by_parser() -> impl TypedValueParser<Value = GroupBy> {
+    keyword_parser([
         ("pool", GroupBy::Pool),
         ("version", GroupBy::Version),
         ("zone", GroupBy::Zone),
     ])
 }
 
-pub(super) fn view() -> impl TypedValueParser<Value = View> {
-    one_of_words([("nodes", View::Nodes), ("pools", View::Pools)])
+pub(super) fn view_parser() -> impl TypedValueParser<Value = View> {
+    keyword_parser([("nodes", View::Nodes), ("pools", View::Pools)])
 }
 
 /// The argument of `completion`.
@@ -171,8 +171,8 @@ pub(super) enum ShellName {
     Kubectl,
 }
 
-pub(super) fn shell() -> impl TypedValueParser<Value = ShellName> {
-    one_of_words([
+pub(super) fn shell_parser() -> impl TypedValueParser<Value = ShellName> {
+    keyword_parser([
         ("bash", ShellName::Bash),
         ("zsh", ShellName::Zsh),
         ("fish", ShellName::Fish),
@@ -181,7 +181,7 @@ pub(super) fn shell() -> impl TypedValueParser<Value = ShellName> {
     ])
 }
 
-pub(super) fn policy() -> impl TypedValueParser<Value = PolicyChoice> {
+pub(super) fn policy_parser() -> impl TypedValueParser<Value = PolicyChoice> {
     PossibleValuesParser::new(platforms::names())
         .map(|name| PolicyChoice::named(&name).expect("the parser before lets only known names through"))
 }
@@ -195,17 +195,17 @@ where
     StringValueParser::new().try_map(|text| text.parse::<T>())
 }
 
-pub(super) fn target() -> impl TypedValueParser<Value = Target> {
+pub(super) fn target_parser() -> impl TypedValueParser<Value = Target> {
     from_str_parser()
 }
 
-pub(super) fn assumption() -> impl TypedValueParser<Value = Assumption> {
+pub(super) fn assumption_parser() -> impl TypedValueParser<Value = Assumption> {
     from_str_parser()
 }
 
 /// The parser for `--exclude`. It replaces the selector's own error, which also suggests components, although they cannot
 /// be excluded.
-pub(super) fn node_selector() -> impl TypedValueParser<Value = NodeSelector> {
+pub(super) fn node_selector_parser() -> impl TypedValueParser<Value = NodeSelector> {
     StringValueParser::new().try_map(|text| match text.parse() {
         Err(SelectorError::NodeSelector(_)) => {
             let shown = text.escape_debug().to_string();
@@ -222,17 +222,17 @@ pub(super) fn node_selector() -> impl TypedValueParser<Value = NodeSelector> {
     })
 }
 
-pub(super) fn selector() -> impl TypedValueParser<Value = Selector> {
+pub(super) fn selector_parser() -> impl TypedValueParser<Value = Selector> {
     from_str_parser()
 }
 
 /// A parser that checks a version of Kubernetes and keeps it as it was typed.
-pub(super) fn version() -> impl TypedValueParser<Value = String> {
+pub(super) fn version_parser() -> impl TypedValueParser<Value = String> {
     StringValueParser::new().try_map(|text| text.parse::<Version>().map(|_| text))
 }
 
 /// A parser for the key of a label, which must not be empty.
-pub(super) fn label_key() -> impl TypedValueParser<Value = String> {
+pub(super) fn label_key_parser() -> impl TypedValueParser<Value = String> {
     NonEmptyStringValueParser::new()
 }
 
@@ -244,7 +244,7 @@ pub(super) fn label_key() -> impl TypedValueParser<Value = String> {
 pub(super) struct NamespaceError(String);
 
 /// The parser for `--namespace`. As in kubectl, an empty value means none.
-pub(super) fn namespace() -> impl TypedValueParser<Value = String> {
+pub(super) fn namespace_parser() -> impl TypedValueParser<Value = String> {
     StringValueParser::new().try_map(|text| {
         let allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
         let fits = text.len() <= 63 && text.chars().all(allowed);
@@ -293,7 +293,7 @@ impl FromStr for FileFormat {
     }
 }
 
-pub(super) fn file_format() -> impl TypedValueParser<Value = FileFormat> {
+pub(super) fn file_format_parser() -> impl TypedValueParser<Value = FileFormat> {
     from_str_parser()
 }
 

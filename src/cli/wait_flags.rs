@@ -39,7 +39,7 @@ pub(super) struct WaitFlags {
     #[arg(long, value_name = "DURATION", default_value = "0", allow_hyphen_values = true, value_parser = parse_duration_or_zero)]
     pub(super) settle: Duration,
     /// Exit with 2 once an awaited kubelet runs a newer minor version
-    #[arg(long, switch())]
+    #[arg(long, boolean_flag())]
     pub(super) fail_on_newer: bool,
 }
 

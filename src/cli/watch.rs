@@ -15,7 +15,7 @@ use crate::report::{Judgement, TargetKind, Verdict};
 use crate::risks::unchecked_drains;
 
 /// Watches a live cluster. Only a failure of the first read ends the run; later ones are warnings.
-pub(super) fn watch(
+pub(super) fn watch_and_print_reports(
     reading: &Reading,
     mut options: Options,
     showing: &Showing,
@@ -42,7 +42,7 @@ pub(super) fn watch(
                 // `--allow-reached`.
                 let target = report.target.as_ref();
                 options.allow_reached |= target.is_some_and(|it| it.kind != TargetKind::Refused);
-                if printer.stale.take().is_some() && cluster.is_listed() {
+                if printer.stale.take().is_some() && cluster.has_listed_nodes_and_pods() {
                     message::print_note("the report is up to date again", true);
                 }
                 if let Some(code) = printer.print_if_changed(report)? {

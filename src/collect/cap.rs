@@ -24,7 +24,7 @@ impl Cap {
     }
 
     /// How many objects of one kind are kept.
-    pub(crate) const fn objects(self) -> usize {
+    pub(crate) const fn max_objects_per_kind(self) -> usize {
         match self.mebibytes {
             0 => usize::MAX,
             mebibytes => mebibytes.saturating_mul(NODES_PER_MEBIBYTE),

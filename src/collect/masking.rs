@@ -98,10 +98,10 @@ impl Masker {
         MaskedLines { masker: self, out }
     }
 
-    fn mask_secrets(&self, text: String, mask: &str, shortest: usize) -> String {
+    fn mask_secrets(&self, text: String, mask: &str, min_secret_length: usize) -> String {
         let secrets = self.secrets.iter().map(SecretString::expose);
         secrets
-            .filter(|secret| secret.len() >= shortest)
+            .filter(|secret| secret.len() >= min_secret_length)
             .fold(text, |text, secret| mask_secret(text, secret, mask))
     }
 }

@@ -13,7 +13,9 @@ use super::gaps;
 use super::node::{self, KubeProxy, Node, ProxyUnit, Workload};
 use super::read_gap::Resource;
 pub(crate) use super::rollout_names::resolve_rollout_names;
-use super::selector::{MOST_POOLS, NodeSelector, SelectorError, full_node_name, pool_names, unpooled};
+use super::selector::{
+    MOST_POOLS, NodeSelector, SelectorError, full_node_name, name_for_no_pool, pool_names,
+};
 use super::unlisted;
 use super::version::{Minor, Version, VersionError};
 
@@ -134,7 +136,7 @@ pub fn assume(
     component::sort_instances(&mut inventory.instances);
     inventory.instances.dedup();
     answered.retain(|&minor| apiservers(&inventory).any(|it| it.effective() == Some(minor)));
-    node::set_binding_minors(&mut inventory.nodes, &inventory.instances, answered);
+    node::set_apiserver_minors_of_bound_nodes(&mut inventory.nodes, &inventory.instances, answered);
     gaps::add_derived_gaps(&mut inventory);
     Ok((inventory, assumed))
 }
@@ -160,11 +162,11 @@ fn minors_that_answered_version(inventory: &Inventory) -> BTreeSet<Minor> {
 }
 
 /// Excludes the nodes that match these selectors, and returns which nodes each of them matched. A selector that matches
-/// no node is an error, unless `is_excused` returns true for it.
+/// no node is an error, unless `may_match_nothing` returns true for it.
 pub(crate) fn exclude(
     mut inventory: Inventory,
     selectors: &[NodeSelector],
-    mut is_excused: impl FnMut(&NodeSelector) -> bool,
+    mut may_match_nothing: impl FnMut(&NodeSelector) -> bool,
 ) -> Result<(Inventory, Vec<Excluded>), AssumeError> {
     if selectors.is_empty() {
         return Ok((inventory, Vec::new()));
@@ -178,7 +180,7 @@ pub(crate) fn exclude(
         let nodes = change_nodes(&mut inventory, selector, |node| node.excluded = true)?;
         let nodes = nodes
             .or_else(|| unlisted::exclude_unlisted_node(&mut inventory, selector).map(|name| [name].into()));
-        if nodes.is_none() && is_excused(selector) {
+        if nodes.is_none() && may_match_nothing(selector) {
             continue;
         }
         let nodes = nodes.ok_or_else(|| no_match_error(&inventory, selector))?;
@@ -209,7 +211,8 @@ fn change_nodes(
     mut change: impl FnMut(&mut Node),
 ) -> Result<ChangedNodes, AssumeError> {
     let (mut touched, mut is_any) = (BTreeSet::new(), false);
-    let is_unpooled = matches!(selector, NodeSelector::Pool(name) if name == unpooled(&inventory.nodes));
+    let is_unpooled =
+        matches!(selector, NodeSelector::Pool(name) if name == name_for_no_pool(&inventory.nodes));
     let whole = match selector {
         NodeSelector::Node(name) => full_node_name(&inventory.nodes, name).map(str::to_owned),
         _ => None,
@@ -380,10 +383,10 @@ fn assume_instances(inventory: &mut Inventory, component: Component, minor: Mino
 }
 
 /// The names of the changed nodes; `None` if nothing matches.
-fn collect_changed_nodes(touched: impl Iterator<Item = Option<String>>) -> ChangedNodes {
-    let mut touched = touched.peekable();
-    touched.peek()?;
-    Some(touched.flatten().collect())
+fn collect_changed_nodes(node_of_each_match: impl Iterator<Item = Option<String>>) -> ChangedNodes {
+    let mut node_of_each_match = node_of_each_match.peekable();
+    node_of_each_match.peek()?;
+    Some(node_of_each_match.flatten().collect())
 }
 
 fn set_kubelet_minor(node: &mut Node, minor: Minor) {

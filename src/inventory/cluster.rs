@@ -110,13 +110,13 @@ impl Inventory {
                 .any(|proxy| proxy.version.is_some())
     }
 
-    /// Clears [`KubeProxy::starting`] wherever `is_such` returns true. It is given whether the node is leaving, and the
-    /// minor that is starting.
-    pub(crate) fn ignore_starting_proxies(&mut self, is_such: impl Fn(bool, Minor) -> bool) {
+    /// Clears [`KubeProxy::starting`] wherever `should_ignore` returns true. It is given whether the node is leaving,
+    /// and the minor that is starting.
+    pub(crate) fn ignore_starting_proxies(&mut self, should_ignore: impl Fn(bool, Minor) -> bool) {
         for node in &mut self.nodes {
             let is_leaving = node.is_leaving();
             for proxy in &mut node.proxies {
-                proxy.starting.take_if(|it| is_such(is_leaving, it.minor()));
+                proxy.starting.take_if(|it| should_ignore(is_leaving, it.minor()));
             }
         }
     }
@@ -139,8 +139,8 @@ impl Inventory {
     }
 
     /// Whether some objects of that resource may not have been read. If so, a missing object proves nothing.
-    pub(crate) fn leaves_out(&self, resource: Resource) -> bool {
-        self.gaps.iter().any(|gap| gap.reason.leaves_out(resource))
+    pub(crate) fn may_have_unread(&self, resource: Resource) -> bool {
+        self.gaps.iter().any(|gap| gap.reason.may_have_unread(resource))
     }
 }
 

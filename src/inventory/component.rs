@@ -187,14 +187,13 @@ pub struct Outside {
 
 impl Outside {
     /// The DaemonSet that owns a pod outside the component namespaces; `None` for any other pod.
-    pub(super) fn of(pod: &Meta, hosted: Option<&str>) -> Option<Self> {
+    pub(super) fn of(pod: &Meta, hosted_namespace: Option<&str>) -> Option<Self> {
         let (namespace, owner) = (pod.namespace.as_deref()?, pod.owner.as_ref()?);
-        (Namespace::of(Some(namespace), hosted) == Namespace::Outside && owner.kind == "DaemonSet").then(
-            || Self {
+        (Namespace::of(Some(namespace), hosted_namespace) == Namespace::Outside && owner.kind == "DaemonSet")
+            .then(|| Self {
                 namespace: namespace.into(),
                 name: owner.name.clone(),
-            },
-        )
+            })
     }
 }
 
@@ -214,9 +213,12 @@ pub(super) enum Namespace {
 }
 
 impl Namespace {
-    pub(super) fn of(namespace: Option<&str>, hosted: Option<&str>) -> Self {
-        match (namespace.filter(|namespace| !namespace.is_empty()), hosted) {
-            (Some(namespace), Some(hosted)) if namespace == hosted => Self::Hosted,
+    pub(super) fn of(namespace: Option<&str>, hosted_namespace: Option<&str>) -> Self {
+        match (
+            namespace.filter(|namespace| !namespace.is_empty()),
+            hosted_namespace,
+        ) {
+            (Some(namespace), Some(hosted_namespace)) if namespace == hosted_namespace => Self::Hosted,
             (_, Some(_)) => Self::Elsewhere,
             // An object without a namespace was probably trimmed, and belongs to the namespace that was searched.
             (None | Some(COMPONENT_NAMESPACE), None) => Self::System,
@@ -229,21 +231,24 @@ impl Namespace {
 }
 
 /// Whether components of the judged cluster run in that namespace.
-pub(crate) fn is_component_namespace(namespace: Option<&str>, hosted: Option<&str>) -> bool {
+pub(crate) fn is_component_namespace(namespace: Option<&str>, hosted_namespace: Option<&str>) -> bool {
     !matches!(
-        Namespace::of(namespace, hosted),
+        Namespace::of(namespace, hosted_namespace),
         Namespace::Outside | Namespace::Elsewhere
     )
 }
 
 /// Whether a pod in that namespace proves that the component pods were read. OpenShift's kube-proxies run in a separate
 /// namespace and prove nothing about its control plane.
-pub(super) fn proves_pods_were_read(namespace: Option<&str>, hosted: Option<&str>) -> bool {
-    is_component_namespace(namespace, hosted)
-        && Namespace::of(namespace, hosted) != Namespace::OpenShift(Component::KubeProxy)
+pub(super) fn proves_component_pods_were_read(
+    namespace: Option<&str>,
+    hosted_namespace: Option<&str>,
+) -> bool {
+    is_component_namespace(namespace, hosted_namespace)
+        && Namespace::of(namespace, hosted_namespace) != Namespace::OpenShift(Component::KubeProxy)
 }
 
 /// Whether that namespace contains a part of OpenShift's own control plane.
-pub(super) fn is_openshift_control_plane(namespace: Option<&str>, hosted: Option<&str>) -> bool {
-    matches!(Namespace::of(namespace, hosted), Namespace::OpenShift(component) if component != Component::KubeProxy)
+pub(super) fn is_openshift_control_plane(namespace: Option<&str>, hosted_namespace: Option<&str>) -> bool {
+    matches!(Namespace::of(namespace, hosted_namespace), Namespace::OpenShift(component) if component != Component::KubeProxy)
 }

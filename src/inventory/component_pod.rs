@@ -3,7 +3,7 @@
 
 use super::command::runs_something_else;
 use super::component::{Component, Namespace, Outside};
-use super::image::{Reference, Runs, autoscaler};
+use super::image::{Reference, Runs, autoscaler_image};
 use super::observed::{Meta, ObservedContainer, ObservedPod};
 
 /// Whether a pod may belong to a component. Decoders keep only such pods.
@@ -12,10 +12,10 @@ pub(crate) fn may_be_component<'a>(
     name: &str,
     labels: &[(String, String)],
     mut images: impl Iterator<Item = &'a str>,
-    hosted: Option<&str>,
+    hosted_namespace: Option<&str>,
 ) -> bool {
     let label = |key: &str| labels.iter().find(|(k, _)| k == key).map(|(_, v)| v.as_str());
-    match Namespace::of(namespace, hosted) {
+    match Namespace::of(namespace, hosted_namespace) {
         Namespace::Elsewhere => false,
         Namespace::Outside => images.any(|image| add_on_of_image(&Reference::parse(image)).is_some()),
         // In these namespaces the name of a container decides as well, which the decoder has not read yet.
@@ -42,25 +42,25 @@ pub(crate) fn add_on_of(container: &ObservedContainer) -> Option<Component> {
 }
 
 /// Whether a container has the image of an add-on, and runs something else.
-pub(crate) fn borrows_image(container: &ObservedContainer) -> bool {
+pub(crate) fn runs_other_program_from_add_on_image(container: &ObservedContainer) -> bool {
     add_on_of_image(&image_reference(container))
         .is_some_and(|it| runs_something_else(&container.arguments, it))
 }
 
 /// Whether a pod is a member of the cluster's etcd. A workload's pod with the label `component=etcd`, such as a backup,
 /// is not a member.
-pub(crate) fn is_etcd(meta: &Meta, hosted: Option<&str>) -> bool {
+pub(crate) fn is_etcd(meta: &Meta, hosted_namespace: Option<&str>) -> bool {
     meta.label("component") == Some("etcd")
         && meta.owner.as_ref().is_none_or(|owner| owner.kind == "Node")
         && matches!(
-            Namespace::of(meta.namespace.as_deref(), hosted),
+            Namespace::of(meta.namespace.as_deref(), hosted_namespace),
             Namespace::System
         )
 }
 
 /// Whether a pod runs no component and is kept only for the check of a risk: cluster-autoscaler or etcd.
-pub(crate) fn is_only_for_risks(pod: &ObservedPod) -> bool {
-    autoscaler(pod).is_some() || is_etcd(&pod.meta, None)
+pub(crate) fn is_kept_only_for_risk_checks(pod: &ObservedPod) -> bool {
+    autoscaler_image(pod).is_some() || is_etcd(&pod.meta, None)
 }
 
 /// Whether an OpenShift pod only ran a task for the component. Dozens of them remain after they have ended.
@@ -80,10 +80,10 @@ pub(crate) struct Claim<'a> {
 
 /// The components that a pod runs: nearly always one, or none for other pods. The pods of hosted control planes may run
 /// several.
-pub(crate) fn claims<'a>(pod: &'a ObservedPod, hosted: Option<&str>) -> Vec<Claim<'a>> {
+pub(crate) fn components_run_by<'a>(pod: &'a ObservedPod, hosted_namespace: Option<&str>) -> Vec<Claim<'a>> {
     let meta = &pod.meta;
-    match Namespace::of(meta.namespace.as_deref(), hosted) {
-        Namespace::Outside if Outside::of(meta, hosted).is_some() => {
+    match Namespace::of(meta.namespace.as_deref(), hosted_namespace) {
+        Namespace::Outside if Outside::of(meta, hosted_namespace).is_some() => {
             let claim_of = |component: Component| {
                 let own = pod
                     .containers
@@ -121,11 +121,15 @@ pub(crate) fn claims<'a>(pod: &'a ObservedPod, hosted: Option<&str>) -> Vec<Clai
 }
 
 /// Each component that one of these pods runs, with that pod.
-pub(super) fn claims_with_pods<'a>(
+pub(super) fn pods_with_their_components<'a>(
     pods: &'a [ObservedPod],
-    hosted: Option<&str>,
+    hosted_namespace: Option<&str>,
 ) -> Vec<(&'a ObservedPod, Claim<'a>)> {
-    let own = |pod| claims(pod, hosted).into_iter().map(move |claim| (pod, claim));
+    let own = |pod| {
+        components_run_by(pod, hosted_namespace)
+            .into_iter()
+            .map(move |claim| (pod, claim))
+    };
     pods.iter().flat_map(own).collect()
 }
 
@@ -185,8 +189,12 @@ fn is_named_after(component: Component, name: &str) -> bool {
 }
 
 /// The container whose image runs the component. An image with all components counts if the container has the
-/// component's name, or if the pod has it (`is_called`) and no container has the name of another component.
-fn container_running(pod: &ObservedPod, component: Component, is_called: bool) -> Option<&ObservedContainer> {
+/// component's name, or if the pod has it (`is_pod_named_after_it`) and no container has the name of another component.
+fn container_running(
+    pod: &ObservedPod,
+    component: Component,
+    is_pod_named_after_it: bool,
+) -> Option<&ObservedContainer> {
     let runs = |container: &&ObservedContainer, what: Runs| image_reference(container).runs() == Some(what);
     let own = |container: &&ObservedContainer| runs(container, Runs::One(component));
     let shared = |container: &&ObservedContainer| runs(container, Runs::Shared);
@@ -211,7 +219,7 @@ fn container_running(pod: &ObservedPod, component: Component, is_called: bool) -
                 pod.containers.iter().filter(shared).filter(|container| {
                     Component::named(&container.name).is_none_or(|other| other == component)
                 });
-            is_called.then(|| shared.next()).flatten()
+            is_pod_named_after_it.then(|| shared.next()).flatten()
         })
 }
 
@@ -254,16 +262,16 @@ enum Meaning {
 /// The labels of component pods. The first matching row decides ([`component_by_labels`]). The same labels are used to
 /// search a large namespace ([`label_selectors`]).
 const LABELS: [LabelRow; 18] = [
-    firm_label("component", Component::KubeApiserver),
-    firm_label("component", Component::KubeControllerManager),
-    firm_label("component", Component::KubeScheduler),
-    firm_label("component", Component::CloudControllerManager),
-    firm_label("component", Component::KubeProxy),
-    firm_label("k8s-app", Component::KubeApiserver),
-    firm_label("k8s-app", Component::KubeControllerManager),
-    firm_label("k8s-app", Component::KubeScheduler),
-    firm_label("k8s-app", Component::CloudControllerManager),
-    firm_label("k8s-app", Component::KubeProxy),
+    label_that_proves_component("component", Component::KubeApiserver),
+    label_that_proves_component("component", Component::KubeControllerManager),
+    label_that_proves_component("component", Component::KubeScheduler),
+    label_that_proves_component("component", Component::CloudControllerManager),
+    label_that_proves_component("component", Component::KubeProxy),
+    label_that_proves_component("k8s-app", Component::KubeApiserver),
+    label_that_proves_component("k8s-app", Component::KubeControllerManager),
+    label_that_proves_component("k8s-app", Component::KubeScheduler),
+    label_that_proves_component("k8s-app", Component::CloudControllerManager),
+    label_that_proves_component("k8s-app", Component::KubeProxy),
     // ACK's and sig-windows' kube-proxies.
     tentative_proxy_label("k8s-app", "kube-proxy-worker"),
     tentative_proxy_label("k8s-app", "kube-proxy-master"),
@@ -276,7 +284,7 @@ const LABELS: [LabelRow; 18] = [
     search_only_label("component", "etcd"),
 ];
 
-const fn firm_label(key: &'static str, component: Component) -> LabelRow {
+const fn label_that_proves_component(key: &'static str, component: Component) -> LabelRow {
     LabelRow {
         key,
         value: component.name(),

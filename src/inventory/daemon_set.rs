@@ -11,7 +11,7 @@ use super::observed::{ContainerStatus, Meta, Observed, ObservedContainer, Observ
 use super::read_gap::{ReadGap, Resource};
 use super::{Inventory, ReadOptions};
 
-/// The start of the name of a [stand-in](stand_ins). The name of a pod has no slash.
+/// The start of the name of a [stand-in](stand_in_pods_of_unread_daemon_sets). The name of a pod has no slash.
 const STAND_IN_PREFIX: &str = "daemonset/";
 
 /// A DaemonSet whose template runs a component. `save` stores it unchanged.
@@ -50,7 +50,7 @@ impl DaemonSet {
     }
 
     /// Whether the DaemonSet's template shows what all its pods run.
-    pub(crate) const fn is_updated(&self) -> bool {
+    pub(crate) const fn are_all_pods_updated(&self) -> bool {
         matches!(self.rollout, Rollout::Updated | Rollout::Ready)
     }
 
@@ -76,16 +76,16 @@ impl DaemonSet {
 
 /// Makes a stand-in pod, without a node, from the template of each updated DaemonSet whose pods were not read. Its name
 /// is `daemonset/NAME`.
-pub(super) fn stand_ins(gaps: &[ReadGap]) -> Vec<ObservedPod> {
+pub(super) fn stand_in_pods_of_unread_daemon_sets(gaps: &[ReadGap]) -> Vec<ObservedPod> {
     let unread = gaps.iter().filter_map(ReadGap::daemon_set);
     unread
-        .filter(|it| it.is_updated())
+        .filter(|it| it.are_all_pods_updated())
         .map(DaemonSet::stand_in_pod)
         .collect()
 }
 
-/// The `KIND/NAME` by which kubectl finds a pod, or the DaemonSet of a [stand-in](stand_ins).
-pub(crate) fn object_of_pod(name: &str) -> String {
+/// The `KIND/NAME` by which kubectl finds a pod, or the DaemonSet of a [stand-in](stand_in_pods_of_unread_daemon_sets).
+pub(crate) fn kind_and_name_for_kubectl(name: &str) -> String {
     if name.starts_with(STAND_IN_PREFIX) {
         name.to_owned()
     } else {
@@ -100,7 +100,7 @@ pub(super) fn set_aside_harmless_gaps(inventory: &mut Inventory, has_proxies_eve
     let is_harmless = |gap: &mut Gap| match &gap.reason {
         GapReason::Read(ReadGap::DaemonSetPods { daemon_set, .. }) => {
             is_hosted
-                || daemon_set.is_updated()
+                || daemon_set.are_all_pods_updated()
                 || has_proxies_everywhere && daemon_set.component() == Some(Component::KubeProxy)
         }
         // A provider runs the cloud-controller-manager itself, and its kube-proxy in kube-system.

@@ -10,7 +10,9 @@ use super::component::{Component, Instance, Outside};
 use super::component_pod::Claim;
 use super::health::{OperatorState, Unwell, UnwellOperator};
 use super::image;
-use super::observed::{Observed, ObservedContainer, ObservedOperator, ObservedPod, lease_hosts, non_empty};
+use super::observed::{
+    Observed, ObservedContainer, ObservedOperator, ObservedPod, lease_liveness_by_host, non_empty,
+};
 use super::static_pods::StaticPods;
 use super::version::Minor;
 use crate::platforms::kept_argument;
@@ -29,7 +31,7 @@ pub struct Details {
     pub(crate) apiserver_arguments: HashSet<&'static str>,
     pub(crate) static_pods: StaticPods,
     /// The hosts that the Leases of the kube-apiservers name, and whether each has a live one.
-    pub(super) lease_hosts: BTreeMap<String, bool>,
+    pub(super) lease_liveness_by_host: BTreeMap<String, bool>,
     /// The states of ClusterOperators that stop an upgrade, sorted.
     pub(crate) operators: Vec<UnwellOperator>,
     /// The minor of each cluster-autoscaler that runs.
@@ -62,28 +64,28 @@ impl Details {
             terminating: terminating.map(|pod| pod.meta.name.as_str().into()).collect(),
             proxy_containers: proxy_container_names(pods),
             static_pods: StaticPods::of(pods, claimed, hosted),
-            lease_hosts: lease_hosts(observed.leases.items()),
+            lease_liveness_by_host: lease_liveness_by_host(observed.leases.items()),
             operators,
             autoscalers: pods.iter().filter_map(running_autoscaler_minor).collect(),
         }
     }
 
     /// The container of a component in that pod, if its status shows that it does not run.
-    pub(super) fn unwell(&self, component: Component, pod: &str) -> Option<&Unwell> {
+    pub(super) fn unwell_container(&self, component: Component, pod: &str) -> Option<&Unwell> {
         if self.unwell.is_empty() {
             return None;
         }
         self.unwell.get(&(component, pod.into()))
     }
 
-    pub(crate) fn proxy_container(&self, daemon_set: &str) -> &str {
+    pub(crate) fn proxy_container_name(&self, daemon_set: &str) -> &str {
         self.proxy_containers
             .get(daemon_set)
             .map_or("kube-proxy", String::as_str)
     }
 
     /// The DaemonSet that runs this instance; `None` unless it is a cloud-controller-manager outside kube-system.
-    pub(crate) fn outside(&self, instance: &Instance) -> Option<&Outside> {
+    pub(crate) fn daemon_set_outside_kube_system(&self, instance: &Instance) -> Option<&Outside> {
         self.outside.get(instance.name.as_str())
     }
 
@@ -130,5 +132,5 @@ fn running_autoscaler_minor(pod: &ObservedPod) -> Option<Minor> {
     if pod.meta.deleting || pod.has_ended() {
         return None;
     }
-    Some(image::autoscaler(pod)?.version()?.minor())
+    Some(image::autoscaler_image(pod)?.version()?.minor())
 }

@@ -113,8 +113,8 @@ impl BudgetOperator {
             })
     }
 
-    pub(crate) fn budget_name(self, own_part: &str) -> String {
+    pub(crate) fn budget_name(self, middle_part: &str) -> String {
         let (start, end) = self.name_prefix_and_suffix();
-        format!("{start}{own_part}{end}")
+        format!("{start}{middle_part}{end}")
     }
 }

@@ -312,9 +312,9 @@ impl GapReason {
     }
 
     /// Whether some objects of that resource may not have been read. If so, a missing object proves nothing.
-    pub(crate) fn leaves_out(&self, wanted: Resource) -> bool {
+    pub(crate) fn may_have_unread(&self, wanted: Resource) -> bool {
         match self {
-            Self::Read(gap) => gap.leaves_out(wanted),
+            Self::Read(gap) => gap.may_have_unread(wanted),
             _ => self.skipped() == Some(wanted),
         }
     }

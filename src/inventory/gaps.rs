@@ -188,7 +188,7 @@ fn not_ready_hosts_without_lease(inventory: &Inventory) -> BTreeSet<&str> {
             .into_iter()
             .flatten();
         names
-            .filter_map(|it| inventory.details.lease_hosts.get(it).copied())
+            .filter_map(|it| inventory.details.lease_liveness_by_host.get(it).copied())
             .max()
     };
     let hosts = inventory.nodes.iter().filter(|node| node.has_apiserver);
@@ -229,7 +229,7 @@ pub(crate) fn unpatched_hosts_gap(inventory: &Inventory, goal: Release) -> Optio
 pub(crate) fn only_kubelets_show_host_versions(inventory: &Inventory) -> bool {
     Spec::of(inventory).known_title().is_none()
         && !inventory.has_apiserver_on_node()
-        && !inventory.leaves_out(Resource::Pods)
+        && !inventory.may_have_unread(Resource::Pods)
 }
 
 fn mixed_host_versions_gap(

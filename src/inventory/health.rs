@@ -2,7 +2,7 @@
 
 use super::gap::{UnreadPod, WhyUnread};
 use super::observed::{ObservedContainer, ObservedPod};
-use super::read_gap::bounded_text;
+use super::read_gap::trimmed_excerpt_if_not_empty;
 
 /// The reasons of a container that is only starting.
 const STARTING: [&str; 2] = ["ContainerCreating", "PodInitializing"];
@@ -45,9 +45,9 @@ pub struct NotRunning {
 }
 
 impl NotRunning {
-    pub(crate) fn new(given: &str) -> Self {
+    pub(crate) fn new(reason_text: &str) -> Self {
         Self {
-            reason: one_word_reason(given),
+            reason: one_word_reason(reason_text),
         }
     }
 
@@ -167,10 +167,10 @@ pub struct Trouble {
 }
 
 impl Trouble {
-    pub(crate) fn new(given: &str, message: &str) -> Self {
+    pub(crate) fn new(reason_text: &str, message: &str) -> Self {
         Self {
-            reason: one_word_reason(given),
-            message: bounded_text(&message.split_whitespace().collect::<Vec<_>>().join(" ")),
+            reason: one_word_reason(reason_text),
+            message: trimmed_excerpt_if_not_empty(&message.split_whitespace().collect::<Vec<_>>().join(" ")),
         }
     }
 }

@@ -157,7 +157,7 @@ impl<'a> Reference<'a> {
         if component != Component::CloudControllerManager || self.runs() == Some(Runs::Shared) {
             return true;
         }
-        let Some(row) = find_following_cloud(self.path) else {
+        let Some(row) = cloud_with_kubernetes_versioned_image(self.path) else {
             return false;
         };
         // Even if the tag is unreadable, the numbering of the project is still known, so the result is a gap.
@@ -198,7 +198,7 @@ impl<'a> Reference<'a> {
 }
 
 /// The image of cluster-autoscaler, if the pod runs it.
-pub(crate) fn autoscaler(pod: &ObservedPod) -> Option<Reference<'_>> {
+pub(crate) fn autoscaler_image(pod: &ObservedPod) -> Option<Reference<'_>> {
     let images = pod.containers.iter().filter_map(|it| it.image.as_deref());
     images.map(Reference::parse).find(Reference::is_autoscaler)
 }
@@ -211,7 +211,7 @@ impl Reference<'_> {
             return Some(AUTOSCALER.to_owned());
         }
         self.runs()?;
-        if let Some(row) = find_following_cloud(self.path) {
+        if let Some(row) = cloud_with_kubernetes_versioned_image(self.path) {
             return Some(row.path.to_owned());
         }
         let name = self.name();
@@ -256,10 +256,10 @@ fn without_architecture(name: &str) -> &str {
 }
 
 fn is_cloud_manager_with_kubernetes_versions(path: &str) -> bool {
-    find_following_cloud(path).is_some()
+    cloud_with_kubernetes_versioned_image(path).is_some()
 }
 
-fn find_following_cloud(path: &str) -> Option<&'static FollowingCloud> {
+fn cloud_with_kubernetes_versioned_image(path: &str) -> Option<&'static FollowingCloud> {
     let path = without_architecture(path);
     FOLLOWING_CLOUDS.iter().find(|row| {
         path.strip_suffix(row.path)

@@ -51,7 +51,7 @@ pub(crate) fn is_k0s(observed: &super::observed::Observed) -> bool {
 }
 
 /// Adds the controllers that these objects show. They replace those of a saved dump.
-pub(crate) fn add(extras: &mut Extras, objects: Vec<K0sObject>) {
+pub(crate) fn add_controllers_from_objects(extras: &mut Extras, objects: Vec<K0sObject>) {
     if objects.len().max(extras.controllers.len()) > MOST_OBJECTS {
         let detail = Some("it shows more controllers than any cluster has".to_owned());
         extras.controllers.clear();
@@ -131,12 +131,13 @@ impl Controller {
 }
 
 /// Adds the kube-apiservers of the running controllers. A single controller may have no Lease, and then runs if it can
-/// be the one that `answered`. Only a `ControlNode` shows the build, so it also completes the version of a kubelet.
+/// be the one that answered `/version` with `version_endpoint_release`. Only a `ControlNode` shows the build, so it also
+/// completes the version of a kubelet.
 pub(super) fn add_apiservers(
     instances: &mut Vec<Instance>,
     controllers: &[Controller],
     nodes: &[Node],
-    answered: Option<Release>,
+    version_endpoint_release: Option<Release>,
 ) {
     let known = instances.len();
     for controller in controllers {
@@ -146,7 +147,7 @@ pub(super) fn add_apiservers(
         let is_its = |other: Release| other.may_be(Release::of(&version));
         if !controller
             .is_live
-            .unwrap_or(controllers.len() == 1 && answered.is_some_and(is_its))
+            .unwrap_or(controllers.len() == 1 && version_endpoint_release.is_some_and(is_its))
         {
             continue;
         }

@@ -75,14 +75,14 @@ impl Node {
     }
 
     /// Whether the node is judged, and is neither being removed nor stopped on purpose.
-    pub(crate) fn must_run(&self) -> bool {
+    pub(crate) fn is_expected_to_run(&self) -> bool {
         self.is_judged() && !self.is_leaving()
     }
 
-    /// Whether this is a worker whose kubelet is newer than the `oldest` kube-apiserver, so that pods may not start there.
+    /// Whether this is a worker whose kubelet is newer than `oldest_apiserver`, so that pods may not start there.
     /// A server never is: it is ahead in each ordinary upgrade, and kubeadm's test pod may need it.
-    pub(crate) fn is_too_new(&self, oldest: Minor) -> bool {
-        self.kubelet_minor() > Some(oldest) && !self.is_server()
+    pub(crate) fn is_too_new(&self, oldest_apiserver: Minor) -> bool {
+        self.kubelet_minor() > Some(oldest_apiserver) && !self.is_server()
     }
 
     /// Whether the node has a control-plane role. A label can be lost, so the stages after reading ask `has_apiserver`.
@@ -275,7 +275,11 @@ pub enum BindingKind {
 
 /// Sets [`Binding::apiserver`] of each node with a binding to the minor of its own kube-apiserver; `answered` are the
 /// minors of `/version`.
-pub(super) fn set_binding_minors(nodes: &mut [Node], instances: &[Instance], answered: BTreeSet<Minor>) {
+pub(super) fn set_apiserver_minors_of_bound_nodes(
+    nodes: &mut [Node],
+    instances: &[Instance],
+    answered: BTreeSet<Minor>,
+) {
     let mut on_node: BTreeMap<&str, Minor> = BTreeMap::new();
     let mut anywhere = BTreeSet::new();
     for instance in instances {

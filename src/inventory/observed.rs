@@ -197,7 +197,7 @@ impl Meta {
             .map(|(_, v)| v.as_str())
     }
 
-    fn shrink(&mut self) {
+    fn shrink_to_fit(&mut self) {
         self.labels.shrink_to_fit();
         self.annotations.shrink_to_fit();
     }
@@ -275,8 +275,8 @@ pub struct ObservedPod {
 
 impl ObservedNode {
     /// Frees the unused capacity of the node's lists, because thousands of Nodes are kept.
-    pub(crate) fn shrink(&mut self) {
-        self.meta.shrink();
+    pub(crate) fn shrink_to_fit(&mut self) {
+        self.meta.shrink_to_fit();
         self.taints.shrink_to_fit();
         self.images.shrink_to_fit();
     }
@@ -288,8 +288,8 @@ impl ObservedPod {
     }
 
     /// Frees the unused capacity of the pod's lists, because thousands of Pods are kept.
-    pub(crate) fn shrink(&mut self) {
-        self.meta.shrink();
+    pub(crate) fn shrink_to_fit(&mut self) {
+        self.meta.shrink_to_fit();
         self.containers.shrink_to_fit();
         for container in &mut self.containers {
             container.arguments.shrink_to_fit();
@@ -396,7 +396,7 @@ pub(crate) fn count_live_leases(leases: &[ObservedLease]) -> Option<usize> {
 }
 
 /// The hosts that the Leases name, and whether each has a live one.
-pub(crate) fn lease_hosts(leases: &[ObservedLease]) -> BTreeMap<String, bool> {
+pub(crate) fn lease_liveness_by_host(leases: &[ObservedLease]) -> BTreeMap<String, bool> {
     let mut hosts = BTreeMap::new();
     for (lease, is_live) in leases_with_liveness(leases) {
         if let Some(host) = non_empty(lease.meta.label(HOSTNAME)) {

@@ -58,12 +58,15 @@ impl Release {
 
     /// The numbers at the start of a text: 4.18 of `4.18.0-553.el8_10.x86_64`.
     pub(crate) fn parse(text: &str) -> Option<Self> {
-        fn number(text: &str) -> Option<(u16, &str)> {
+        fn split_leading_number(text: &str) -> Option<(u16, &str)> {
             let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
             Some((text[..text.len() - rest.len()].parse().ok()?, rest))
         }
-        let (major, rest) = number(text)?;
-        let minor = rest.strip_prefix('.').and_then(number).map(|(minor, _)| minor);
+        let (major, rest) = split_leading_number(text)?;
+        let minor = rest
+            .strip_prefix('.')
+            .and_then(split_leading_number)
+            .map(|(minor, _)| minor);
         Some(Self { major, minor })
     }
 }

@@ -205,7 +205,7 @@ impl ReadGap {
 
     /// Whether some objects of that resource may not have been read. Missing nodes that are too few to change the verdict
     /// are ignored.
-    pub(super) fn leaves_out(&self, wanted: Resource) -> bool {
+    pub(super) fn may_have_unread(&self, wanted: Resource) -> bool {
         let is_tolerated = matches!(
             self,
             Self::TableLines { .. } | Self::SavedNodesLost { .. } | Self::UnlistedNodes { .. }
@@ -466,7 +466,7 @@ impl UnreadableObject {
 }
 
 /// Trims an untrusted text and limits its length; `None` if it is empty. A proxy's error page must not fill the screen.
-pub(crate) fn bounded_text(text: &str) -> Option<String> {
+pub(crate) fn trimmed_excerpt_if_not_empty(text: &str) -> Option<String> {
     let text = text.trim();
     (!text.is_empty()).then(|| truncated(text, EXCERPT).into_owned())
 }

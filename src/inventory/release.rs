@@ -8,7 +8,7 @@ use super::component::{Component, Instance, InstanceSource};
 use super::labels::DOKS_VERSION;
 use super::node::Node;
 use super::platform::has_commit_hash;
-use super::version::{Minor, Version, leading_number};
+use super::version::{Minor, Version, split_leading_digits};
 use crate::platforms;
 
 /// A minor with its patch, pre-release and vendor's build, as far as they are known. `Ord` is only for sorting, and puts
@@ -40,7 +40,7 @@ impl Stage {
     fn of(version: &Version) -> (Self, &str) {
         let suffix = version.suffix();
         let pre = PRE_RELEASES.into_iter().enumerate().find_map(|(place, form)| {
-            let (number, rest) = leading_number(suffix.strip_prefix(form)?)?;
+            let (number, rest) = split_leading_digits(suffix.strip_prefix(form)?)?;
             let (rank, number) = (place.min(2), number.parse().ok()?);
             Some((Self::Pre { rank, number, form }, rest))
         });
@@ -80,7 +80,7 @@ impl Release {
                 .iter()
                 .filter_map(|spec| spec.build)
                 .find_map(|form| {
-                    let (number, _) = leading_number(name.strip_prefix(&form[1..])?)?;
+                    let (number, _) = split_leading_digits(name.strip_prefix(&form[1..])?)?;
                     Some((form, number.parse().ok()?))
                 })
         };
@@ -184,7 +184,7 @@ impl Release {
     }
 
     /// This release, shortened to the parts that a reader needs to distinguish it from `other`.
-    pub(crate) fn up_to_difference(self, other: Self) -> Self {
+    pub(crate) fn shortened_to_differ_from(self, other: Self) -> Self {
         if self.minor != other.minor {
             self.minor.into()
         } else if self.patch != other.patch {

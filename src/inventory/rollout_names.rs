@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::assumption::{AssumeError, no_match_error};
 use super::cluster::Inventory;
-use super::selector::{NodeSelector, full_node_name, strip_kind_prefix, unpooled};
+use super::selector::{NodeSelector, full_node_name, name_for_no_pool, strip_kind_prefix};
 
 /// Spells a rollout list as the cluster does: `pool/NAME` becomes the nodes of that pool, and `node/NAME` or a name in
 /// another letter case or without its domain becomes the node's. A name that matches no node stays.
@@ -19,8 +19,12 @@ pub(crate) fn resolve_rollout_names(
             .flat_map(|node| node.aliases.iter().chain([&node.name]))
             .map(String::as_str),
     );
-    let unpooled = unpooled(&inventory.nodes);
-    let pools = Spellings::of(nodes.clone().map(|node| node.pool.as_deref().unwrap_or(unpooled)));
+    let name_for_no_pool = name_for_no_pool(&inventory.nodes);
+    let pools = Spellings::of(
+        nodes
+            .clone()
+            .map(|node| node.pool.as_deref().unwrap_or(name_for_no_pool)),
+    );
     let mut names = BTreeSet::new();
     for name in listed {
         if let Some(typed) = strip_kind_prefix(&name, "pool") {
@@ -29,7 +33,7 @@ pub(crate) fn resolve_rollout_names(
                 pool.ok_or_else(|| no_match_error(inventory, &NodeSelector::Pool(typed.to_owned())))?;
             let of_pool = nodes
                 .clone()
-                .filter(|node| node.pool.as_deref().unwrap_or(unpooled) == pool);
+                .filter(|node| node.pool.as_deref().unwrap_or(name_for_no_pool) == pool);
             names.extend(of_pool.map(|node| node.name.clone()));
         } else {
             let typed = strip_kind_prefix(&name, "node").unwrap_or(&name);

@@ -55,7 +55,7 @@ impl<'a> RunningState<'a> {
                 .map(|it| it.name.as_str())
         };
         let unlisted = inventory.stray_proxies.iter().filter_map(|it| it.node.as_deref());
-        let has_all_nodes = !inventory.leaves_out(Resource::Nodes);
+        let has_all_nodes = !inventory.may_have_unread(Resource::Nodes);
         let unread = |why| inventory.unread.iter().filter(move |pod| pod.why == why);
         Self {
             inventory,
@@ -144,7 +144,7 @@ impl<'a> RunningState<'a> {
     }
 
     fn unwell_container<'s>(&'s self, component: Component, pod: &'s str) -> Option<&'s Unwell> {
-        let shown = self.inventory.details.unwell(component, pod);
+        let shown = self.inventory.details.unwell_container(component, pod);
         shown.or_else(|| self.pending.get(&(component, pod)))
     }
 

@@ -273,7 +273,7 @@ impl fmt::Display for NodeSelector {
     }
 }
 
-/// The facts about a node from which [`unpooled_name`] chooses the name for the nodes without a pool.
+/// The facts about a node from which [`choose_name_for_no_pool`] chooses the name for the nodes without a pool.
 pub(crate) struct Member<'a> {
     pub(crate) pool: Option<&'a str>,
     pub(crate) is_fargate: bool,
@@ -281,7 +281,7 @@ pub(crate) struct Member<'a> {
 }
 
 /// The one name that people read and type for the nodes without a pool. It is never that of a real pool.
-pub(crate) fn unpooled_name<'a>(nodes: impl Iterator<Item = Member<'a>> + Clone) -> &'static str {
+pub(crate) fn choose_name_for_no_pool<'a>(nodes: impl Iterator<Item = Member<'a>> + Clone) -> &'static str {
     let real = nodes.clone().filter(|it| it.pool.is_none() && !it.is_virtual);
     let name = match real.map(|it| it.is_fargate).min() {
         Some(true) => "fargate",
@@ -293,9 +293,9 @@ pub(crate) fn unpooled_name<'a>(nodes: impl Iterator<Item = Member<'a>> + Clone)
     [name, "no-pool"].into_iter().find(is_free).unwrap_or("(none)")
 }
 
-/// The name for those nodes of an inventory that have no pool, as chosen by [`unpooled_name`].
-pub(crate) fn unpooled(nodes: &[Node]) -> &'static str {
-    unpooled_name(nodes.iter().map(|node| Member {
+/// The name for those nodes of an inventory that have no pool, as chosen by [`choose_name_for_no_pool`].
+pub(crate) fn name_for_no_pool(nodes: &[Node]) -> &'static str {
+    choose_name_for_no_pool(nodes.iter().map(|node| Member {
         pool: node.pool.as_deref(),
         is_fargate: node.fargate,
         is_virtual: node.virtual_node.is_some(),
@@ -304,10 +304,10 @@ pub(crate) fn unpooled(nodes: &[Node]) -> &'static str {
 
 /// The names of the nodes of each pool, as reports print it. `fargate` always means Fargate's nodes.
 pub(crate) fn names_by_pool(nodes: &[Node]) -> BTreeMap<&str, Vec<&str>> {
-    let unpooled = unpooled(nodes);
+    let name_for_no_pool = name_for_no_pool(nodes);
     let mut pools: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for node in nodes {
-        let pool = node.pool.as_deref().unwrap_or(unpooled);
+        let pool = node.pool.as_deref().unwrap_or(name_for_no_pool);
         pools.entry(pool).or_default().push(&node.name);
         if node.fargate && pool != "fargate" {
             pools.entry("fargate").or_default().push(&node.name);
@@ -321,8 +321,10 @@ pub(crate) const MOST_POOLS: usize = 40;
 
 /// Every name that `pool/NAME` matches, sorted.
 pub(crate) fn pool_names(nodes: &[Node]) -> Vec<&str> {
-    let unpooled = unpooled(nodes);
-    let names = nodes.iter().map(|node| node.pool.as_deref().unwrap_or(unpooled));
+    let name_for_no_pool = name_for_no_pool(nodes);
+    let names = nodes
+        .iter()
+        .map(|node| node.pool.as_deref().unwrap_or(name_for_no_pool));
     Vec::from_iter(names.collect::<BTreeSet<_>>())
 }
 

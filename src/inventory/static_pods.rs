@@ -55,22 +55,27 @@ impl StaticPods {
     pub(super) fn of(
         pods: &[ObservedPod],
         claimed: &[(&ObservedPod, Claim<'_>)],
-        hosted: Option<&str>,
+        hosted_namespace: Option<&str>,
     ) -> Self {
         let node = |pod: &ObservedPod| non_empty(pod.node.as_deref()).map(str::to_owned);
-        let members = pods.iter().filter(|pod| is_etcd(&pod.meta, hosted)).map(|pod| {
-            let own = pod.containers.iter().min_by_key(|it| it.name != "etcd");
-            EtcdMember {
-                pod: pod.meta.name.clone(),
-                node: node(pod),
-                version: own.and_then(|it| etcd_version(it.image.as_deref()?)),
-                unwell: own.and_then(|container| Unwell::of(pod, container)),
-            }
-        });
+        let members = pods
+            .iter()
+            .filter(|pod| is_etcd(&pod.meta, hosted_namespace))
+            .map(|pod| {
+                let own = pod.containers.iter().min_by_key(|it| it.name != "etcd");
+                EtcdMember {
+                    pod: pod.meta.name.clone(),
+                    node: node(pod),
+                    version: own.and_then(|it| etcd_version(it.image.as_deref()?)),
+                    unwell: own.and_then(|container| Unwell::of(pod, container)),
+                }
+            });
         let mut etcd: Vec<EtcdMember> = members.collect();
         etcd.sort();
         let present = claimed.iter().filter(|(pod, claim)| {
-            ON_EVERY_HOST.contains(&claim.component) && !pod.has_ended() && !is_etcd(&pod.meta, hosted)
+            ON_EVERY_HOST.contains(&claim.component)
+                && !pod.has_ended()
+                && !is_etcd(&pod.meta, hosted_namespace)
         });
         let present = present.map(|(pod, claim)| (claim.component, node(pod))).collect();
         Self { present, etcd }
@@ -92,7 +97,7 @@ impl StaticPods {
         nodes.all(|it| has_member(Some(&it.name)))
             && apiservers.all(|(_, host)| has_member(host.as_ref()))
             && inventory.running <= Some(self.etcd.len())
-            && !inventory.leaves_out(Resource::Nodes)
+            && !inventory.may_have_unread(Resource::Nodes)
     }
 
     /// Whether all members of etcd were found, and each shows its version.
@@ -102,7 +107,8 @@ impl StaticPods {
 
     /// The Ready hosts that lack a component, or their member of etcd.
     pub(super) fn hosts_with_missing_pods<'a>(&self, inventory: &'a Inventory) -> Vec<(&'a Node, Missing)> {
-        let Some(layout) = HostLayout::of(inventory).filter(|_| !inventory.leaves_out(Resource::Pods)) else {
+        let Some(layout) = HostLayout::of(inventory).filter(|_| !inventory.may_have_unread(Resource::Pods))
+        else {
             return Vec::new();
         };
         let hosts = inventory.nodes.iter();

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::cluster::Inventory;
 use super::component::{COMPONENT_NAMESPACE, Component};
-use super::component_pod::claims;
+use super::component_pod::components_run_by;
 use super::gap::{Gap, GapReason};
 use super::observed::{Meta, ObservedPod, non_empty};
 use super::read_gap::ReadGap;
@@ -25,38 +25,43 @@ pub(crate) fn is_pod_running(pod: &Meta, phase: Option<&str>) -> bool {
 }
 
 /// The nodes that `is_listed` rejects although they run a pod, sorted. That is one of `pods` with a kube-proxy or of a
-/// `DaemonSet`, or any pod whose node is in `other`.
+/// `DaemonSet`, or any pod whose node is in `nodes_of_other_pods`.
 pub(crate) fn find_unlisted_nodes<'a>(
     pods: impl Iterator<Item = &'a ObservedPod>,
-    other: impl Iterator<Item = &'a str>,
+    nodes_of_other_pods: impl Iterator<Item = &'a str>,
     is_listed: impl Fn(&str) -> bool,
 ) -> Vec<String> {
     let shows_node = |pod: &ObservedPod| {
-        let is_proxy = || (claims(pod, None).iter()).any(|claim| claim.component == Component::KubeProxy);
+        let is_proxy =
+            || (components_run_by(pod, None).iter()).any(|claim| claim.component == Component::KubeProxy);
         is_pod_running(&pod.meta, pod.phase.as_deref()) && (is_of_daemon_set(&pod.meta) || is_proxy())
     };
     let nodes: BTreeSet<&str> = pods
         .filter_map(|pod| non_empty(pod.node.as_deref()).filter(|node| !is_listed(node) && shows_node(pod)))
-        .chain(other.filter(|node| !is_listed(node)))
+        .chain(nodes_of_other_pods.filter(|node| !is_listed(node)))
         .collect();
     nodes.into_iter().map(str::to_owned).collect()
 }
 
-/// The gap for the unlisted `nodes` of a dump that has `listed` nodes. It is always required if some of those come from a
-/// table (`has_table`), because a row is easily lost.
-pub(crate) fn unlisted_gap_of_dump(nodes: Vec<String>, listed: usize, has_table: bool) -> Option<ReadGap> {
+/// The gap for the unlisted `nodes` of a dump that has `listed_count` nodes. It is always required if some of those come
+/// from a table (`has_nodes_from_table`), because a row is easily lost.
+pub(crate) fn unlisted_gap_of_dump(
+    nodes: Vec<String>,
+    listed_count: usize,
+    has_nodes_from_table: bool,
+) -> Option<ReadGap> {
     (!nodes.is_empty()).then(|| ReadGap::UnlistedNodes {
-        required: has_table || nodes.len() * NODES_PER_REMOVED > listed + nodes.len(),
+        required: has_nodes_from_table || nodes.len() * NODES_PER_REMOVED > listed_count + nodes.len(),
         nodes,
         is_live: false,
     })
 }
 
-/// The gap for the unlisted `nodes` of a live cluster, required only if they outnumber the `listed` ones. Pods outlive a
+/// The gap for the unlisted `nodes` of a live cluster, required only if they outnumber the listed ones. Pods outlive a
 /// deleted Node by a minute or more, and a whole pool may have just gone.
-pub(crate) fn unlisted_gap_of_cluster(nodes: Vec<String>, listed: usize) -> Option<ReadGap> {
+pub(crate) fn unlisted_gap_of_cluster(nodes: Vec<String>, listed_count: usize) -> Option<ReadGap> {
     (!nodes.is_empty()).then_some(ReadGap::UnlistedNodes {
-        required: nodes.len() > listed,
+        required: nodes.len() > listed_count,
         nodes,
         is_live: true,
     })

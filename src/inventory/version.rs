@@ -132,14 +132,14 @@ impl FromStr for Version {
         }
         let shape = || VersionError::Shape(text.to_owned());
         let body = text.strip_prefix('v').unwrap_or(text);
-        let (major, rest) = leading_number(body).ok_or_else(shape)?;
+        let (major, rest) = split_leading_digits(body).ok_or_else(shape)?;
         let (minor, rest) = rest
             .strip_prefix('.')
-            .and_then(leading_number)
+            .and_then(split_leading_digits)
             .ok_or_else(shape)?;
         let patch = rest
             .strip_prefix('.')
-            .and_then(leading_number)
+            .and_then(split_leading_digits)
             .map(|(digits, _)| digits);
         if major != "1" {
             return Err(VersionError::Major(text.to_owned()));
@@ -166,7 +166,7 @@ impl fmt::Display for Version {
 }
 
 /// The leading digits of `text`, and the rest; `None` without leading digits.
-pub(super) fn leading_number(text: &str) -> Option<(&str, &str)> {
+pub(super) fn split_leading_digits(text: &str) -> Option<(&str, &str)> {
     let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     (end > 0).then(|| text.split_at(end))
 }

@@ -15,7 +15,7 @@ impl AdviceAndRiskInputs<'_> {
         plans: &Plans,
         policy: &Policy,
         source: &Source,
-        entry: Option<String>,
+        cluster_entry: Option<String>,
     ) -> Advice {
         let (Some(rest), options) = (&self.progress.rest, self.options) else {
             return Advice::default();
@@ -28,7 +28,7 @@ impl AdviceAndRiskInputs<'_> {
         };
         let finish_nodes = options.plan.finish_nodes_to_repeat(rest, self.inventory);
         let mut access = source.access(options.flags_to_repeat(source.mode == Mode::Live, finish_nodes));
-        access.cluster_entry = entry;
+        access.cluster_entry = cluster_entry;
         let stopping = self.risks_replacing_commands(plans);
         let ending_images: Vec<_> = stopping
             .iter()
@@ -48,9 +48,9 @@ impl AdviceAndRiskInputs<'_> {
 }
 
 impl Source {
-    /// How commands reach this cluster. `question` has the flags that are not about the connection.
-    pub(crate) fn access(&self, question: RunFlags) -> Access {
+    /// How commands reach this cluster. `question_flags` has the flags that are not about the connection.
+    pub(crate) fn access(&self, question_flags: RunFlags) -> Access {
         let context = self.context.clone().filter(|_| self.mode == Mode::Live);
-        Access::new(question, &self.connection, context)
+        Access::new(question_flags, &self.connection, context)
     }
 }

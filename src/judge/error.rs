@@ -31,7 +31,7 @@ impl Error {
     }
 
     /// The error for a selector in `flag` that does not fit the cluster.
-    pub(super) fn unmatched(flag: &str, error: &AssumeError) -> Self {
+    pub(super) fn unmatched_selector(flag: &str, error: &AssumeError) -> Self {
         Self::new(flag)
             .because(error.to_string())
             .hint("a selector is node/NAME, pool/NAME, a label KEY=VALUE, or with --assume a component")

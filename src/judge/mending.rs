@@ -47,7 +47,7 @@ impl<'a> ResolvingSteps<'a> {
     /// The numbers of the steps that resolve the finding with this evidence.
     pub(super) fn steps_resolving(&self, evidence: &Evidence) -> Vec<usize> {
         match evidence {
-            _ if evidence.chosen().is_some() => Vec::new(),
+            _ if evidence.terms_if_version_chosen_by_platform().is_some() => Vec::new(),
             Evidence::Behind(behind) if behind.component.is_manager() => self.steps_for_old_managers(behind),
             Evidence::Behind(behind) => self.steps_for_old_nodes(behind),
             Evidence::Newer(newer) if newer.back_to.is_some() => self.steps_for_rollback(newer),

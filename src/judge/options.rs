@@ -218,7 +218,7 @@ impl Options {
             .map(|names| assumption::resolve_rollout_names(inventory, names));
         question.rollout = rollout
             .transpose()
-            .map_err(|error| Error::unmatched("--rollout", &error))?;
+            .map_err(|error| Error::unmatched_selector("--rollout", &error))?;
         // A rollback to an earlier patch is not a typing error, so it is not rejected here. It becomes a gap later.
         let back = question.target.as_ref().filter(|_| question.rollback);
         if back
@@ -232,7 +232,7 @@ impl Options {
         Ok((question, reached))
     }
 
-    pub(super) fn expects(&self) -> Expects {
+    pub(super) fn expected_progress(&self) -> Expects {
         if self.verify && self.question.target.is_some() {
             Expects::End
         } else if self.allow_reached {

@@ -41,7 +41,8 @@ impl Plans {
             Some((Planned::None(why), facts)) => (None, Some(why), facts),
             None => (None, None, PlanFacts::default()),
         };
-        let mut patched = rest.and_then(|rest| plan::patch::with_patch(plan.as_ref(), rest, inventory));
+        let mut patched =
+            rest.and_then(|rest| plan::patch::plan_with_patch_steps(plan.as_ref(), rest, inventory));
         if let Some(patched) = patched.as_mut().filter(|_| plan.is_none()) {
             let out = OutToday::of(&assessment.findings).nodes;
             patched.optional.retain(|node| out.binary_search(node).is_err());

@@ -38,7 +38,7 @@ impl Progress {
         let rest = rest.map(|rest| {
             // If no plan was attempted, a node that is too old is assumed to be fixable.
             let is_untried =
-                plans.plan.is_none() && !rest.is_rollback && (is_unread || !rest.lets_nodes_follow());
+                plans.plan.is_none() && !rest.is_rollback && (is_unread || !rest.may_nodes_move_to_goal());
             let findings = assessment.findings.iter().zip(&plans.mending);
             let mended = findings.filter(|(it, steps)| is_too_old(it) && (is_untried || !steps.is_empty()));
             mended.fold(rest, |rest, (finding, _)| {
@@ -94,7 +94,7 @@ fn add_nodes_of_finding(finding: &Finding, mut rest: Rest, inventory: &Inventory
         let named = (kubelet.into_iter().chain(proxies))
             .filter(|it| is_pair || Some(it.component) == finding.rule.component);
         if let Some(oldest) = named.min_by_key(|it| it.release.minor) {
-            rest.add(oldest, Some(&node.name));
+            rest.record_short_of_goal(oldest, Some(&node.name));
         }
     }
     rest
@@ -102,5 +102,5 @@ fn add_nodes_of_finding(finding: &Finding, mut rest: Rest, inventory: &Inventory
 
 /// Whether a node is cordoned although it must run, and no provider is about to replace it.
 fn is_cordoned_host(node: &Node) -> bool {
-    node.cordoned && node.must_run() && !node.upgraders.own.replaces_nodes()
+    node.cordoned && node.is_expected_to_run() && !node.upgraders.own.replaces_nodes()
 }

@@ -57,7 +57,7 @@ impl AdviceAndRiskInputs<'_> {
     }
 
     fn is_verify_run(&self) -> bool {
-        self.options.expects() == Expects::End
+        self.options.expected_progress() == Expects::End
     }
 
     fn missing_kube_proxies(&self) -> &[String] {
@@ -103,7 +103,7 @@ impl AdviceAndRiskInputs<'_> {
             without_kube_proxy: self.missing_kube_proxies(),
             moves: OnceCell::new(),
         };
-        let mut found = risks::find(checks, &context);
+        let mut found = risks::find_risks(checks, &context);
         let today = options.question.waivers.today;
         let waivers = risks::apply_waivers(&mut found, &self.assessment.accepted, today, |risk| {
             options.fails_on(risk)

@@ -55,7 +55,8 @@ impl ReadCluster {
             // which may remove the node.
             options.allow_reached
         });
-        let (inventory, mut excluded) = result.map_err(|error| Error::unmatched("--exclude", &error))?;
+        let (inventory, mut excluded) =
+            result.map_err(|error| Error::unmatched_selector("--exclude", &error))?;
         excluded.extend(controllers);
         Ok(Self {
             inventory,

@@ -114,7 +114,7 @@ impl Snapshot {
     }
 
     /// Whether the cluster's nodes and pods were listed, at least in part.
-    pub(crate) const fn is_listed(&self) -> bool {
+    pub(crate) const fn has_listed_nodes_and_pods(&self) -> bool {
         !matches!(self.observed.nodes, Listing::Failed(_))
             && !matches!(self.observed.pods, Listing::Failed(_))
     }

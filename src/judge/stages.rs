@@ -61,7 +61,7 @@ impl ReadCluster {
             (!options.assume.is_empty()).then(|| findings_without_assumptions(&self.inventory, options));
         let is_read_in_part = self.inventory.gaps.iter().any(Gap::hides_versions);
         let (inventory, mut assumed) = assumption::assume(self.inventory, &options.assume)
-            .map_err(|error| Error::unmatched("--assume", &error))?;
+            .map_err(|error| Error::unmatched_selector("--assume", &error))?;
         assumed.extend(walk::assumed(done));
         let mut inventory = walk::after(inventory, done);
         if options.question.rollback {
@@ -71,7 +71,8 @@ impl ReadCluster {
         let policy = platforms::choose(&options.policy, &inventory);
         let (question, reached) = options.question_for(&inventory)?;
         let staged = rollout::target_minor_if_reached(&options.question, &inventory);
-        let assessment = policy::evaluate_by(policy::rules::ALL, &inventory, &policy, &question, staged);
+        let assessment =
+            policy::evaluate_with_rules(policy::rules::ALL, &inventory, &policy, &question, staged);
         let mut flags = options.plan.clone();
         flags.rollout.clone_from(&question.rollout);
         flags.verifies = options.verify;
@@ -81,7 +82,7 @@ impl ReadCluster {
             refuse_mistaken_rollout(names, &rest.goal, &inventory, options)?;
         }
         let (plans, assessment) = Plans::of(rest.as_ref(), &inventory, &policy, &question, assessment, flags);
-        let expects = options.expects();
+        let expects = options.expected_progress();
         let progress = Progress::of(rest, &inventory, &assessment, &plans, expects, reached.is_some());
 
         let known = AdviceAndRiskInputs {

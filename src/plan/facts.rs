@@ -89,7 +89,7 @@ impl Outrun {
     /// The nodes that `plan` leaves too far behind for their platform. `today` is the minor of the control plane at which
     /// lockstep would first move them.
     pub(super) fn of(inventory: &Inventory, plan: &Plan, today: Minor, flags: &PlanOptions) -> Option<Self> {
-        let platform = Spec::advised(inventory);
+        let platform = Spec::platform_for_advice(inventory);
         let loses = platform.habits.lagging_workers?;
         // talosctl upgrades all kubelets or none.
         let stops_talosctl = |node: &Node| node.excluded || platform.is_foreign(node);

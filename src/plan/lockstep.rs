@@ -40,7 +40,7 @@ pub(super) fn solve(task: &Task<'_>) -> Solution {
 }
 
 /// The numbers of windows and of node rolls that lockstep needs to the target; `None` if the target is not reached.
-pub(super) fn windows_and_rolls(task: &Task<'_>) -> Option<(usize, usize)> {
+pub(super) fn count_windows_and_node_rolls(task: &Task<'_>) -> Option<(usize, usize)> {
     let model = task.model(task.hops.slots.len() - 1);
     let mut rolls = vec![0; model.last + 1];
     for subproblem in &task.problem.subproblems {
@@ -108,8 +108,8 @@ impl Slot<'_> {
     fn with_all_moves(self) -> Self {
         if self.model.finishes_running_upgrade_first(self.number) {
             let mut least = self.clone();
-            while least.roll_groups(Reach::Full, Self::group_blocks_hop)
-                || least.roll_groups(Reach::Partial, Self::group_blocks_hop)
+            while least.try_rolling_each_node_group(Reach::Full, Self::group_blocks_hop)
+                || least.try_rolling_each_node_group(Reach::Partial, Self::group_blocks_hop)
             {}
             if least.next_slot().is_some() {
                 return least;
@@ -133,23 +133,25 @@ impl Slot<'_> {
     /// Rolls nodes and updates DaemonSets until no legal move is left. Nodes come before DaemonSets, but a partial roll
     /// is the last resort: it drains twice.
     fn moved_as_high_as_possible(mut self, may_update: fn(&DaemonSet) -> bool) -> Self {
-        while self.roll_groups(Reach::Full, |_, _| true)
-            || self.update_daemon_sets(Reach::Full, may_update)
-            || self.update_daemon_sets(Reach::Partial, may_update)
-            || self.roll_groups(Reach::Partial, |_, _| true)
+        while self.try_rolling_each_node_group(Reach::Full, |_, _| true)
+            || self.try_updating_each_daemon_set(Reach::Full, may_update)
+            || self.try_updating_each_daemon_set(Reach::Partial, may_update)
+            || self.try_rolling_each_node_group(Reach::Partial, |_, _| true)
         {}
         self
     }
 
     /// Rolls each group once where that is legal; returns whether any has moved.
-    fn roll_groups(&mut self, reach: Reach, may_roll: fn(&Self, usize) -> bool) -> bool {
+    fn try_rolling_each_node_group(&mut self, reach: Reach, may_roll: fn(&Self, usize) -> bool) -> bool {
         let before = self.moves.len();
         for (index, group) in self.subproblem.groups.iter().enumerate() {
             if !may_roll(self, index) {
                 continue;
             }
             let version = self.groups[index];
-            let rolls = self.model.possible_rolls(group, version, self.number);
+            let rolls = self
+                .model
+                .roll_targets_with_node_counts(group, version, self.number);
             let roll = reach.highest_legal_move(rolls, |(to, _)| {
                 let (from, to) = (version, version.rolled_to(to));
                 let daemon_sets = &self.daemon_sets[..];
@@ -166,13 +168,13 @@ impl Slot<'_> {
     }
 
     /// Updates each DaemonSet once where that is legal; returns whether any has moved.
-    fn update_daemon_sets(&mut self, reach: Reach, may_update: fn(&DaemonSet) -> bool) -> bool {
+    fn try_updating_each_daemon_set(&mut self, reach: Reach, may_update: fn(&DaemonSet) -> bool) -> bool {
         let before = self.moves.len();
         let daemon_sets = self.subproblem.daemon_sets.iter().enumerate();
         for (index, daemon_set) in daemon_sets.filter(|(_, daemon_set)| may_update(daemon_set)) {
             let minors = self
                 .model
-                .possible_updates(daemon_set, self.daemon_sets[index], self.number);
+                .possible_update_minors(daemon_set, self.daemon_sets[index], self.number);
             let to = reach.highest_legal_move(minors, |to| {
                 let mut after = self.daemon_sets.clone();
                 after[index] = Some(to);
@@ -214,18 +216,18 @@ impl Slot<'_> {
     }
 
     /// The versions of the DaemonSets after the next hop; `None` in the last slot.
-    fn daemon_sets_after(&self) -> Option<Vec<PlannedVersion>> {
+    fn daemon_set_versions_after_hop(&self) -> Option<Vec<PlannedVersion>> {
         let hop = self.model.hop(self.number)?;
         let daemon_sets = self.subproblem.daemon_sets.iter().zip(&self.daemon_sets);
-        let after =
-            daemon_sets.map(|(daemon_set, version)| Model::daemon_set_after(daemon_set, *version, hop));
+        let after = daemon_sets
+            .map(|(daemon_set, version)| Model::daemon_set_version_after_hop(daemon_set, *version, hop));
         Some(after.collect())
     }
 
     /// Whether the hop would break a rule for the group with this index.
     fn group_blocks_hop(&self, group: usize) -> bool {
         let (own, at) = (&self.subproblem.groups[group], self.groups[group]);
-        self.daemon_sets_after().is_some_and(|after| {
+        self.daemon_set_versions_after_hop().is_some_and(|after| {
             let moved = self
                 .model
                 .version_after_hop(own, at, (&self.daemon_sets, &after), self.number);
@@ -235,7 +237,7 @@ impl Slot<'_> {
 
     /// The next slot; `None` at the target, and if the hop would break a rule.
     fn next_slot(&self) -> Option<Self> {
-        let daemon_sets = self.daemon_sets_after()?;
+        let daemon_sets = self.daemon_set_versions_after_hop()?;
         let groups = self.groups_with_versions().map(|(group, at)| {
             self.model
                 .version_after_hop(group, at, (&self.daemon_sets, &daemon_sets), self.number)

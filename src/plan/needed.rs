@@ -30,7 +30,7 @@ pub(crate) fn plan_if_needed(
     let is_asked = match assessment.target.as_ref().map(|asked| asked.kind) {
         Some(TargetKind::Hop(_) | TargetKind::Nodes(_) | TargetKind::Rollback(_)) => true,
         // No node may get a patch until all kube-apiservers run it.
-        Some(TargetKind::Patch) if !rest.lets_nodes_follow() => return None,
+        Some(TargetKind::Patch) if !rest.may_nodes_move_to_goal() => return None,
         _ => false,
     };
     let goal = rest.goal.minor();
@@ -38,8 +38,8 @@ pub(crate) fn plan_if_needed(
     let is_under_way = assessment
         .apiservers
         .is_some_and(|it| !rest.is_rollback && it.hi == goal && it.lo.next() == goal);
-    let is_needed = is_asked || rest.needs_plan() && (rest.lets_nodes_follow() || is_under_way);
-    let may_mend = rest.lets_nodes_follow() && !rest.is_rollback && assessment.in_policy == Some(false);
+    let is_needed = is_asked || rest.needs_plan() && (rest.may_nodes_move_to_goal() || is_under_way);
+    let may_mend = rest.may_nodes_move_to_goal() && !rest.is_rollback && assessment.in_policy == Some(false);
     if !is_needed && !may_mend {
         return None;
     }
@@ -49,7 +49,7 @@ pub(crate) fn plan_if_needed(
         // On nodes that are leaving, a kube-proxy that the goal does not wait for gets no step once no limit depends on
         // it.
         let mut planned = Cow::Borrowed(inventory);
-        if rest.lets_nodes_follow() && !may_mend {
+        if rest.may_nodes_move_to_goal() && !may_mend {
             let runs = RunningState::of(inventory);
             for (at, _) in inventory
                 .nodes

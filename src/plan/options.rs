@@ -92,8 +92,8 @@ impl PlanOptions {
     /// These options with the defaults of the cluster's platform filled in.
     pub(super) fn with_platform_defaults(&self, inventory: &Inventory) -> Settings {
         let habits = platforms::habits(inventory);
-        let finish_nodes =
-            (self.finish_nodes).unwrap_or(habits.lag_only_under_way || self.finishes_by_default(&habits));
+        let finish_nodes = (self.finish_nodes)
+            .unwrap_or(habits.lag_only_under_way || self.upgrades_all_nodes_by_default(&habits));
         let lockstep = self.lockstep == Some(true) || finish_nodes && self.finishes_in_lockstep(inventory);
         Settings {
             node_step_one: self.node_step_one.unwrap_or(habits.one_minor_a_roll),
@@ -115,7 +115,7 @@ impl PlanOptions {
     /// Adds what the platform's control plane step has left unfinished. Nothing is added until all kube-apiservers run
     /// the goal, because a hop does that work.
     pub(crate) fn with_unfinished_work(mut self, rest: &Rest) -> Self {
-        if rest.lets_nodes_follow() {
+        if rest.may_nodes_move_to_goal() {
             self.unfinished.clone_from(&rest.unfinished);
         }
         self
@@ -126,7 +126,7 @@ impl PlanOptions {
     pub(super) fn finishes_in_lockstep(&self, inventory: &Inventory) -> bool {
         let would_replace = Spec::of(inventory).habits.lagging_workers == Some(Loss::InPlaceUpgrade);
         (would_replace
-            || platforms::joins_only_if_level(inventory)
+            || platforms::needs_uniform_nodes_to_join_host(inventory)
             || self.prefers_lockstep(&platforms::habits(inventory)))
             && !self.keep_rollback
             && self.lockstep != Some(false)
@@ -139,7 +139,7 @@ impl PlanOptions {
     }
 
     /// Whether the platform's preference for lockstep takes all nodes to the target even without `--finish-nodes`.
-    fn finishes_by_default(&self, habits: &Habits) -> bool {
+    fn upgrades_all_nodes_by_default(&self, habits: &Habits) -> bool {
         self.prefers_lockstep(habits)
             && (habits.lockstep == Lockstep::Needed || !self.verifies && self.lockstep != Some(false))
     }
@@ -147,7 +147,7 @@ impl PlanOptions {
     /// Whether the plan is in lockstep because of the platform's preference, and no flag asks for that.
     pub(super) fn is_lockstep_unasked(&self, inventory: &Inventory) -> bool {
         self.finish_nodes.or(self.lockstep).is_none()
-            && self.finishes_by_default(&platforms::habits(inventory))
+            && self.upgrades_all_nodes_by_default(&platforms::habits(inventory))
     }
 
     /// The value of `--finish-nodes` for the commands that ask this question again. Some of them have `--verify`, so a
@@ -173,7 +173,7 @@ pub(super) struct RolloutNames<'a>(Option<HashSet<&'a str>>);
 
 impl RolloutNames<'_> {
     /// Whether the rollout list contains `node`, by its name or one of its other names.
-    pub(super) fn lists(&self, node: &Node) -> bool {
+    pub(super) fn contains_node(&self, node: &Node) -> bool {
         self.0.as_ref().is_some_and(|names| {
             names.contains(node.name.as_str())
                 || node.aliases.iter().any(|alias| names.contains(alias.as_str()))
@@ -181,7 +181,7 @@ impl RolloutNames<'_> {
     }
 
     /// Whether there is a rollout list that does not contain `node`.
-    pub(super) fn omits(&self, node: &Node) -> bool {
-        self.0.is_some() && !self.lists(node)
+    pub(super) fn exists_and_omits_node(&self, node: &Node) -> bool {
+        self.0.is_some() && !self.contains_node(node)
     }
 }

@@ -18,7 +18,7 @@ use crate::inventory::component::Component;
 use crate::platforms::{Carried, Spec};
 
 /// A copy of `plan` followed by the steps that install the goal's patch; `None` if no such step is needed.
-pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory) -> Option<Plan> {
+pub(crate) fn plan_with_patch_steps(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory) -> Option<Plan> {
     let minor = rest.goal.minor();
     let reaches_minor = plan.map_or_else(
         || Apiservers::of(inventory) == Some(Apiservers::all_at(minor)),
@@ -101,7 +101,7 @@ pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory
     let staying = rest
         .short
         .iter()
-        .filter(|node| !rest.includes(node) && !moved.contains(node));
+        .filter(|node| !rest.goal_includes_node(node) && !moved.contains(node));
     let optional: BTreeSet<&String> = staying.chain(&whole.optional).collect();
     whole.optional = optional.into_iter().cloned().collect();
     whole.alternatives.clear();

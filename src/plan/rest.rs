@@ -110,26 +110,30 @@ impl Rest {
             nodes: (!includes_all).then(BTreeSet::new),
             unfinished: Unfinished::default(),
         };
-        rest.add_control_plane(inventory, policy);
+        rest.record_control_plane_short_of_goal(inventory, policy);
         let (carried, rollout) = (Carried::of(inventory), options.rollout_names());
         let runs = RunningState::of(inventory);
         for node in inventory.nodes.iter().filter(|node| node.is_judged()) {
             let is_carried = carried.is_part_of_step(node);
-            if let Some(nodes) = rest.nodes.as_mut().filter(|_| is_carried || rollout.lists(node)) {
+            if let Some(nodes) = rest
+                .nodes
+                .as_mut()
+                .filter(|_| is_carried || rollout.contains_node(node))
+            {
                 nodes.insert(node.name.clone());
             }
-            rest.add_node(node, is_carried);
+            rest.record_node_if_short_of_goal(node, is_carried);
             for proxy in node
                 .proxies
                 .iter()
                 .filter(|it| it.unit != ProxyUnit::Static && runs.needs_version_of(it))
             {
-                rest.add_workload_pod(proxy, Some(node), &carried);
+                rest.record_proxy_pod_if_short_of_goal(proxy, Some(node), &carried);
             }
         }
         for proxy in &inventory.stray_proxies {
             if proxy.unit != ProxyUnit::Static {
-                rest.add_workload_pod(proxy, None, &carried);
+                rest.record_proxy_pod_if_short_of_goal(proxy, None, &carried);
             }
         }
         sort_distinct(&mut rest.short);
@@ -141,11 +145,11 @@ impl Rest {
     /// back, so they do not count if another worker runs the goal.
     fn are_all_included_nodes_leaving(&self, inventory: &Inventory) -> bool {
         let judged = || inventory.nodes.iter().filter(|node| node.is_judged());
-        let included = || judged().filter(|node| self.includes(&node.name));
+        let included = || judged().filter(|node| self.goal_includes_node(&node.name));
         let is_stopped = |node: &Node| node.standing == Standing::Stopped;
         let shows_goal = |node: &Node| {
             let meets = Running::kubelet(node).and_then(|it| it.meets(self.goal.release, self.is_rollback));
-            meets == Some(true) && node.must_run() && !node.is_server()
+            meets == Some(true) && node.is_expected_to_run() && !node.is_server()
         };
         included().next().is_some()
             && included().all(Node::is_leaving)
@@ -187,7 +191,7 @@ impl Rest {
     }
 
     /// Whether nodes may get their steps to the goal. A patch that only the vendor can install holds nothing up.
-    pub(crate) fn lets_nodes_follow(&self) -> bool {
+    pub(crate) fn may_nodes_move_to_goal(&self) -> bool {
         self.has_arrived || self.awaited_vendor.is_some()
     }
 
@@ -211,7 +215,7 @@ impl Rest {
         left.all(|(lag, nodes)| lag.is_of_node && nodes.is_subset(&self.ahead))
     }
 
-    pub(crate) fn includes(&self, node: &str) -> bool {
+    pub(crate) fn goal_includes_node(&self, node: &str) -> bool {
         self.nodes.as_ref().is_none_or(|nodes| nodes.contains(node))
     }
 
@@ -225,11 +229,11 @@ impl Rest {
         self.left.keys().any(|lag| lag.release.minor != self.goal.minor())
     }
 
-    pub(crate) fn add(&mut self, lag: Lag, node: Option<&String>) {
+    pub(crate) fn record_short_of_goal(&mut self, lag: Lag, node: Option<&String>) {
         self.left.entry(lag).or_default().extend(node.cloned());
     }
 
-    fn add_control_plane(&mut self, inventory: &Inventory, policy: &Policy) {
+    fn record_control_plane_short_of_goal(&mut self, inventory: &Inventory, policy: &Policy) {
         let goal = self.goal.release;
         for instance in inventory.instances.iter().filter(|it| it.judged) {
             let running = Running::instance(instance, inventory);
@@ -251,11 +255,11 @@ impl Rest {
                 self.older_cloud_manager = Some(self.older_cloud_manager.map_or(own, |it| it.min(own)));
                 let oldest =
                     policy.oldest_allowed(instance.component, goal.minor, inventory.min_compatibility);
-                if own >= oldest || platforms::chosen_manager(inventory).is_some() {
+                if own >= oldest || platforms::terms_of_platform_chosen_cloud_manager(inventory).is_some() {
                     continue;
                 }
             }
-            self.add(
+            self.record_short_of_goal(
                 Lag::of(instance.component, running, false),
                 instance.node.as_ref(),
             );
@@ -279,20 +283,20 @@ impl Rest {
         }
     }
 
-    fn add_node(&mut self, node: &Node, is_carried: bool) {
+    fn record_node_if_short_of_goal(&mut self, node: &Node, is_carried: bool) {
         let kubelet = Running::kubelet(node).into_iter();
         let statics = node.proxies.iter().filter(|it| it.unit == ProxyUnit::Static);
         let statics = statics.filter_map(|it| Running::kube_proxy(it, &[]));
         let own =
             (kubelet.map(|it| (Component::Kubelet, it))).chain(statics.map(|it| (Component::KubeProxy, it)));
         for (component, running) in own {
-            let is_included = self.includes(&node.name) && !self.need_not_roll_back(running);
+            let is_included = self.goal_includes_node(&node.name) && !self.need_not_roll_back(running);
             if !self.record_and_is_short_of_goal(component, running, is_included) {
                 continue;
             }
             self.short.push(node.name.clone());
             if is_included {
-                self.add(Lag::of(component, running, true), Some(&node.name));
+                self.record_short_of_goal(Lag::of(component, running, true), Some(&node.name));
                 if !self.is_rollback && node.kubelet_minor() > Some(self.goal.minor()) {
                     self.ahead.insert(node.name.clone());
                 }
@@ -303,7 +307,12 @@ impl Rest {
         }
     }
 
-    fn add_workload_pod(&mut self, proxy: &KubeProxy, node: Option<&Node>, carried: &Carried<'_>) {
+    fn record_proxy_pod_if_short_of_goal(
+        &mut self,
+        proxy: &KubeProxy,
+        node: Option<&Node>,
+        carried: &Carried<'_>,
+    ) {
         let running = Running::kube_proxy(proxy, carried.daemon_sets);
         let Some(running) = running.filter(|it| !self.need_not_roll_back(*it)) else {
             return;
@@ -316,7 +325,7 @@ impl Rest {
         self.unfinished.has_kube_proxy |= is_carried;
         self.has_older_add_on = true;
         if is_included {
-            self.add(Lag::of(Component::KubeProxy, running, false), proxy.node.as_ref());
+            self.record_short_of_goal(Lag::of(Component::KubeProxy, running, false), proxy.node.as_ref());
         }
     }
 }

@@ -32,11 +32,11 @@ pub fn upgrade(
     target: Minor,
     options: &PlanOptions,
 ) -> (Planned, PlanFacts) {
-    upgrade_within(&Budget::default(), inventory, policy, target, options)
+    plan_upgrade_within_budget(&Budget::default(), inventory, policy, target, options)
 }
 
 /// Plans like [`upgrade`], with the given limits on the work. Afterwards `budget` has what is left.
-pub(super) fn upgrade_within(
+pub(super) fn plan_upgrade_within_budget(
     budget: &Budget,
     inventory: &Inventory,
     policy: &Policy,
@@ -78,7 +78,7 @@ pub(super) fn upgrade_within(
     // The search treats the nodes that the platform's control plane step left unfinished as if the rollout listed them,
     // so their reason is corrected here.
     let rollout = options.rollout_names();
-    let is_listed = |node: &String| inventory.node(node).is_some_and(|it| rollout.lists(it));
+    let is_listed = |node: &String| inventory.node(node).is_some_and(|it| rollout.contains_node(it));
     for step in plan.steps.iter_mut().filter(|it| it.kind == StepKind::Kubelets) {
         let is_unfinished = |node| options.unfinished.nodes.contains(node);
         step.reason = match step.reason {
@@ -111,7 +111,7 @@ pub(super) fn upgrade_within(
                 ..options.clone()
             };
             let plan_fewest = || {
-                upgrade_within(budget, inventory, policy, target, &fewest)
+                plan_upgrade_within_budget(budget, inventory, policy, target, &fewest)
                     .0
                     .plan()
             };
@@ -197,7 +197,7 @@ fn plan_without_replay(
         }
         None => hops.obstacle.clone(),
     };
-    let mut plan = writer.finish(obstacle.is_some());
+    let mut plan = writer.into_plan(obstacle.is_some());
     plan.obstacle = obstacle;
     plan.proved = solution.is_proved;
     // A search that was stopped may correct less than the least plan, and then needs fewer rolls.
@@ -217,7 +217,7 @@ fn plan_without_replay(
 /// The cost of each way to plan; `windows_and_rolls` is that of this plan. Ways that do not reach the target are left out.
 fn costs_of_alternatives<'a>(
     task: impl Fn(Settings) -> Task<'a>,
-    own: Settings,
+    chosen_settings: Settings,
     windows_and_rolls: (usize, usize),
     finishes_in_lockstep: bool,
 ) -> Vec<Alternative> {
@@ -231,14 +231,14 @@ fn costs_of_alternatives<'a>(
             node_step_one,
             finish_nodes,
             lockstep: finish_nodes && finishes_in_lockstep,
-            ..own
+            ..chosen_settings
         };
-        let (windows, node_rolls) = if settings == own {
+        let (windows, node_rolls) = if settings == chosen_settings {
             windows_and_rolls
         } else if settings.lockstep {
-            lockstep::windows_and_rolls(&task(settings))?
+            lockstep::count_windows_and_node_rolls(&task(settings))?
         } else {
-            task(settings).windows_and_rolls()?
+            task(settings).count_windows_and_node_rolls()?
         };
         Some(Alternative {
             way,

@@ -17,7 +17,7 @@ pub fn after(inventory: Inventory, steps: &[Step]) -> Inventory {
         .filter(|component| {
             let mut own = inventory.instances.iter().filter(|it| it.component == *component);
             own.any(|instance| instance.judged && instance.from != InstanceSource::Assumed)
-                && platforms::chooser_of(*component, &inventory).is_none()
+                && platforms::terms_if_platform_chooses_version(*component, &inventory).is_none()
         })
         .collect();
     let moves = steps.iter().flat_map(|step| moves_of_step(step, &managers));

@@ -3,7 +3,7 @@
 use super::limits::{Limits, kubelet_limit};
 use super::row::{Row, instruction_row};
 use super::spec::{Habits, KubeProxy, MANAGED, Marker, NO_HABITS, PoolLabel, Spec, undocumented_way_back};
-use super::upgrader::{BY_HAND, Group, Is, Upgrader};
+use super::upgrader::{BY_HAND, Group, NodeCondition, Upgrader};
 
 /// The two labels of a node pool. <https://www.alibabacloud.com/help/en/ack/>
 const POOL: [&str; 2] = [
@@ -48,7 +48,7 @@ pub(super) const LIMITS: Limits = Limits {
 
 static NODE_POOLS: Upgrader = Upgrader {
     name: "ACK node pool",
-    nodes: &[Is::Grouped],
+    nodes: &[NodeCondition::Grouped],
     group: Group::Label(&POOL),
     takes_latest: true,
     upgrade: &UPGRADE_POOL,

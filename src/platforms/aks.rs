@@ -7,7 +7,7 @@ use super::row::{Row, Topic, command_row, instruction_row};
 use super::spec::{
     Asked, MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack, updates_kube_proxy,
 };
-use super::upgrader::{AUTOMATIC, BY_HAND, Group, Is, Upgrader};
+use super::upgrader::{AUTOMATIC, BY_HAND, Group, NodeCondition, Upgrader};
 use super::{general, karpenter};
 use crate::inventory::labels::AKS_OS_SKU;
 use crate::inventory::os_image::System;
@@ -191,7 +191,7 @@ const fn ubuntu_image_end(image: &'static str, sku: &'static str, last: u16) -> 
 
 static NODE_POOLS: Upgrader = Upgrader {
     name: "AKS node pool",
-    nodes: &[Is::Grouped],
+    nodes: &[NodeCondition::Grouped],
     group: Group::Label(&POOL),
     new_pool: Some(&NEW_POOL),
     upgrade: &UPGRADE_POOL,

@@ -4,7 +4,7 @@ use super::row::{Procedure, Row, Topic, instruction_row};
 use super::spec::{
     Habits, KubeProxy, Loss, Marker, Offered, PoolLabel, SELF_MANAGED, Spec, WayBack, updates_kube_proxy,
 };
-use super::upgrader::{AUTOMATIC, BY_HAND, Group, Is, Upgrader};
+use super::upgrader::{AUTOMATIC, BY_HAND, Group, NodeCondition, Upgrader};
 use super::{general, rancher};
 
 /// The annotation with the name of the object that owns a machine.
@@ -55,7 +55,7 @@ pub(crate) static SPEC: Spec = Spec {
 
 pub(crate) static CONTROL_PLANE_MACHINES: Upgrader = Upgrader {
     name: "control-plane machine",
-    nodes: &[Is::OwnedBy(&["ControlPlane"])],
+    nodes: &[NodeCondition::OwnedBy(&["ControlPlane"])],
     upgrade: &general::UNFINISHED,
     procedure: Procedure::ClusterApi,
     ..AUTOMATIC
@@ -63,7 +63,7 @@ pub(crate) static CONTROL_PLANE_MACHINES: Upgrader = Upgrader {
 
 static MACHINE_POOLS: Upgrader = Upgrader {
     name: "MachinePool",
-    nodes: &[Is::OwnedBy(&["MachinePool"]), Is::Grouped],
+    nodes: &[NodeCondition::OwnedBy(&["MachinePool"]), NodeCondition::Grouped],
     group: Group::Owner,
     upgrade: &UPGRADE_POOL,
     ..BY_HAND
@@ -71,7 +71,10 @@ static MACHINE_POOLS: Upgrader = Upgrader {
 
 pub(crate) static MACHINE_DEPLOYMENTS: Upgrader = Upgrader {
     name: "MachineDeployment",
-    nodes: &[Is::OwnedBy(&["MachineSet", "MachineDeployment"]), Is::Grouped],
+    nodes: &[
+        NodeCondition::OwnedBy(&["MachineSet", "MachineDeployment"]),
+        NodeCondition::Grouped,
+    ],
     group: Group::Owner,
     // A MachineSet with kubeadm bootstrap creates no machine of another minor.
     takes_latest: true,

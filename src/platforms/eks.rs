@@ -11,7 +11,7 @@ use super::spec::{
     Asked, KubeProxy, MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, SELF_MANAGED, Spec, Variant,
     WayBack, undocumented_way_back,
 };
-use super::upgrader::{AUTOMATIC, BY_HAND, Back, Group, Is, Keeps, Upgrader};
+use super::upgrader::{AUTOMATIC, BY_HAND, Back, Group, Keeps, NodeCondition, Upgrader};
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::os_image::System;
 
@@ -159,11 +159,11 @@ const AMAZON_LINUX_2: ImageEnd = ImageEnd {
 };
 
 /// The condition that a node is not a hybrid node. Those are the operator's own hosts.
-const IN_THE_CLOUD: Is = Is::Not(&Is::LabelledAs(COMPUTE_TYPE, "hybrid"));
+const IN_THE_CLOUD: NodeCondition = NodeCondition::Not(&NodeCondition::LabelledAs(COMPUTE_TYPE, "hybrid"));
 
 pub(crate) static NODE_GROUPS: Upgrader = Upgrader {
     name: "EKS node group",
-    nodes: &[IN_THE_CLOUD, Is::Grouped],
+    nodes: &[IN_THE_CLOUD, NodeCondition::Grouped],
     group: Group::Label(&[NODE_GROUP]),
     new_pool: Some(&NEW_NODE_GROUP),
     upgrade: &UPDATE_NODE_GROUP,
@@ -195,7 +195,7 @@ pub(crate) static OWN_NODES: Upgrader = Upgrader {
 
 pub(crate) static AUTO_MODE: Upgrader = Upgrader {
     name: "EKS Auto Mode",
-    nodes: &[Is::LabelledAs(COMPUTE_TYPE, "auto")],
+    nodes: &[NodeCondition::LabelledAs(COMPUTE_TYPE, "auto")],
     has_own_patches: true,
     upgrade: &AWAIT_AUTO_MODE,
     condition: Some("auto-mode"),
@@ -213,7 +213,7 @@ const AUTO_MODE_ROLLBACK_HOURS: usize = 12;
 
 pub(crate) static FARGATE: Upgrader = Upgrader {
     name: "Fargate",
-    nodes: &[Is::Fargate],
+    nodes: &[NodeCondition::Fargate],
     takes_latest: true,
     has_own_patches: true,
     upgrade: &RESTART_ON_FARGATE,

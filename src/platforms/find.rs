@@ -33,7 +33,7 @@ impl Product {
         let variant = variant.map(|&(_, spec)| spec);
         Self {
             variant,
-            local: local::find(variant.unwrap_or(platform), &nodes),
+            local: local::detect_laptop_product(variant.unwrap_or(platform), &nodes),
         }
     }
 
@@ -44,7 +44,7 @@ impl Product {
     }
 
     /// The platform whose procedure the operator follows.
-    pub(crate) fn advised(self, detected: Option<&Detected>) -> &'static Spec {
+    pub(crate) fn platform_for_advice(self, detected: Option<&Detected>) -> &'static Spec {
         self.local.unwrap_or_else(|| self.spec(detected))
     }
 }
@@ -56,8 +56,8 @@ impl Spec {
     }
 
     /// The platform whose procedure the operator of this cluster follows. On a laptop, that is a product such as minikube.
-    pub(crate) fn advised(inventory: &Inventory) -> &'static Self {
-        inventory.product.advised(inventory.platform.as_ref())
+    pub(crate) fn platform_for_advice(inventory: &Inventory) -> &'static Self {
+        inventory.product.platform_for_advice(inventory.platform.as_ref())
     }
 
     pub(crate) fn local(inventory: &Inventory) -> Option<&'static Self> {
@@ -184,7 +184,7 @@ impl CloudManager {
                 .as_deref()
                 .and_then(|image| Reference::parse(image).known_path());
             path.is_some_and(|path| terms.images.contains(&path.as_str()))
-                && inventory.details.outside(it).is_none()
+                && inventory.details.daemon_set_outside_kube_system(it).is_none()
         };
         let mut own = inventory.instances.iter().filter(is_own);
         let oldest = own.clone().filter_map(Instance::effective).min();
@@ -198,21 +198,27 @@ impl CloudManager {
 
     /// The instruction for the steps of the cloud-controller-manager, if the cluster's owner has overridden the platform's
     /// choice.
-    pub(crate) fn if_pinned(self) -> Option<&'static str> {
+    pub(crate) fn instruction_if_pinned(self) -> Option<&'static str> {
         self.terms.filter(|_| self.is_pinned).map(|it| it.if_pinned)
     }
 }
 
 /// The terms on which the platform chooses the version of this cluster's cloud-controller-manager, if it does.
-pub(crate) fn chosen_manager(inventory: &Inventory) -> Option<&'static ChosenManager> {
+pub(crate) fn terms_of_platform_chosen_cloud_manager(
+    inventory: &Inventory,
+) -> Option<&'static ChosenManager> {
     let CloudManager { terms, is_pinned } = inventory.cloud_manager;
     terms.filter(|_| !is_pinned)
 }
 
 /// The terms on which the platform chooses the version of this component, if it does. No step of an upgrade moves one that
 /// the platform chooses.
-pub(crate) fn chooser_of(component: Component, inventory: &Inventory) -> Option<&'static ChosenManager> {
-    (component == Component::CloudControllerManager).then(|| chosen_manager(inventory))?
+pub(crate) fn terms_if_platform_chooses_version(
+    component: Component,
+    inventory: &Inventory,
+) -> Option<&'static ChosenManager> {
+    (component == Component::CloudControllerManager)
+        .then(|| terms_of_platform_chosen_cloud_manager(inventory))?
 }
 
 /// Whether the platform that the cluster runs on, or the one that upgrades it, chooses the images of its nodes.
@@ -223,7 +229,7 @@ pub(crate) fn picks_image(inventory: &Inventory) -> bool {
 
 /// Whether a control-plane machine of the next minor joins only while all nodes run one version, as on Cluster API with
 /// Canonical Kubernetes.
-pub(crate) fn joins_only_if_level(inventory: &Inventory) -> bool {
+pub(crate) fn needs_uniform_nodes_to_join_host(inventory: &Inventory) -> bool {
     *Spec::of(inventory) == cluster_api::SPEC
         && inventory
             .nodes
@@ -236,8 +242,8 @@ pub(crate) fn product_checks(
     inventory: &Inventory,
     moves_control_plane: bool,
 ) -> impl Iterator<Item = Check> {
-    let canonical =
-        (moves_control_plane && joins_only_if_level(inventory)).then_some(cluster_api::JOINS_ONLY_IF_LEVEL);
+    let canonical = (moves_control_plane && needs_uniform_nodes_to_join_host(inventory))
+        .then_some(cluster_api::JOINS_ONLY_IF_LEVEL);
     let tke = others::is_tke(inventory).then_some(others::TKE_EVEN_MINORS);
     canonical.into_iter().chain(tke).map(|text| (Topic::Own, text))
 }
@@ -245,7 +251,7 @@ pub(crate) fn product_checks(
 /// Whether the control plane of this cluster can go back; `None` if its platform is not recognised.
 pub(crate) fn way_back(inventory: &Inventory) -> Option<&'static WayBack> {
     let of_platform = || inventory.platform.as_ref()?.platform.spec().way_back.as_ref();
-    let spec = Spec::advised(inventory);
+    let spec = Spec::platform_for_advice(inventory);
     spec.way_back.as_ref().or_else(of_platform)
 }
 

@@ -3,7 +3,7 @@
 use super::limits::{Limits, kubelet_limit};
 use super::row::{Row, instruction_row};
 use super::spec::{KubeProxy, MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack};
-use super::upgrader::{BY_HAND, Follows, Group, Is, Upgrader};
+use super::upgrader::{BY_HAND, Follows, Group, NodeCondition, Upgrader};
 
 const POOL: &str = "worker.gardener.cloud/pool";
 
@@ -43,7 +43,7 @@ pub(super) const LIMITS: Limits = Limits {
 
 static WORKER_POOLS: Upgrader = Upgrader {
     name: "Gardener worker pool",
-    nodes: &[Is::Grouped],
+    nodes: &[NodeCondition::Grouped],
     group: Group::Label(&[POOL]),
     follows: Follows::IfLevel,
     patches_in_place: true,

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use super::row::Tested::Shell;
 use super::row::{MinorNote, Purpose, Reach, Row, command_row, instruction_row};
 use super::spec::{EVERY_MINOR, KubeProxy, SELF_MANAGED, Spec};
-use super::upgrader::{BY_HAND, Is, Upgrader};
+use super::upgrader::{BY_HAND, NodeCondition, Upgrader};
 
 pub(crate) static UNKNOWN: Spec = Spec {
     notes: &[
@@ -30,7 +30,7 @@ pub(crate) static HOSTS: Upgrader = Upgrader {
 /// kubeadm.
 pub(super) static WINDOWS_HOSTS: Upgrader = Upgrader {
     name: "Windows host",
-    nodes: &[Is::Windows],
+    nodes: &[NodeCondition::Windows],
     upgrade: &WINDOWS,
     ..BY_HAND
 };

@@ -5,7 +5,7 @@ use super::limits::{Limits, kubelet_limit};
 use super::row::Tested::Rehearsal;
 use super::row::{Row, Topic, command_row, instruction_row};
 use super::spec::{Asked, MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack};
-use super::upgrader::{AUTOMATIC, BY_HAND, Back, Follows, Group, Is, Upgrader};
+use super::upgrader::{AUTOMATIC, BY_HAND, Back, Follows, Group, NodeCondition, Upgrader};
 
 /// The label of a node pool. <https://cloud.google.com/kubernetes-engine/docs/concepts/node-pools>
 const POOL: &str = "cloud.google.com/gke-nodepool";
@@ -80,7 +80,7 @@ pub(super) const LIMITS: Limits = Limits {
 
 static NODE_POOLS: Upgrader = Upgrader {
     name: "GKE node pool",
-    nodes: &[Is::Grouped],
+    nodes: &[NodeCondition::Grouped],
     group: Group::Label(&[POOL]),
     upgrade: &UPGRADE_POOL,
     to_control_plane: Some(&POOL_TO_CONTROL_PLANE),
@@ -104,7 +104,7 @@ static NODE_POOLS: Upgrader = Upgrader {
 pub(crate) static AUTOPILOT: Upgrader = Upgrader {
     name: "GKE Autopilot",
     // Only the name of a node shows Autopilot.
-    nodes: &[Is::Named("gk3-")],
+    nodes: &[NodeCondition::Named("gk3-")],
     follows: Follows::Maybe,
     makes_pools: true,
     upgrade: &AWAIT_AUTOPILOT,

@@ -68,8 +68,9 @@ pub(crate) struct EtcdUpgrade {
 
 impl EtcdUpgrade {
     /// Whether a member of this version runs the previous minor, and not yet the patch.
-    pub(crate) fn is_lacked_by(&self, own: &semver::Version) -> bool {
-        (own.major, own.minor) == (self.needs.major, self.needs.minor) && *own < self.needs
+    pub(crate) fn is_lacked_by(&self, member_version: &semver::Version) -> bool {
+        (member_version.major, member_version.minor) == (self.needs.major, self.needs.minor)
+            && *member_version < self.needs
     }
 }
 

@@ -3,7 +3,7 @@
 use super::limits::Limits;
 use super::row::{Row, instruction_row};
 use super::spec::{MANAGED, Marker, Offered, PoolLabel, Spec, WayBack};
-use super::upgrader::{BY_HAND, Group, Is, Upgrader};
+use super::upgrader::{BY_HAND, Group, NodeCondition, Upgrader};
 
 const POOL: &str = "hypershift.openshift.io/nodePool";
 
@@ -36,7 +36,7 @@ pub(super) const LIMITS: Limits = Limits {
 
 static NODE_POOLS: Upgrader = Upgrader {
     name: "HyperShift node pool",
-    nodes: &[Is::Grouped],
+    nodes: &[NodeCondition::Grouped],
     group: Group::Label(&[POOL]),
     upgrade: &UPGRADE_POOL,
     ..BY_HAND

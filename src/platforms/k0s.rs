@@ -8,7 +8,7 @@ use super::row::{AFTER_BACKUP, MinorNote, Precautions, Procedure, Reach, Row, co
 use super::spec::{
     Asked, Habits, KubeProxy, Marker, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Spec, WayBack,
 };
-use super::upgrader::{AUTOMATIC, Is, Keeps, LINUX, Upgrader};
+use super::upgrader::{AUTOMATIC, Keeps, LINUX, NodeCondition, Upgrader};
 
 pub(crate) static SPEC: Spec = Spec {
     name: "k0s",
@@ -94,7 +94,7 @@ pub(super) const LIMITS: Limits = Limits {
 
 static NODES: Upgrader = Upgrader {
     name: "k0sctl",
-    nodes: &[LINUX, Is::Built("k0s")],
+    nodes: &[LINUX, NodeCondition::Built("k0s")],
     keeps: Keeps::Node,
     upgrade: &APPLY,
     stranded: Some(&STRANDED),

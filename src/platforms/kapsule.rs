@@ -3,7 +3,7 @@
 use super::row::Tested::Shell;
 use super::row::{Row, command_row, instruction_row};
 use super::spec::{Asked, MANAGED, Marker, Offered, PoolLabel, Spec, WayBack};
-use super::upgrader::{BY_HAND, Group, Is, Upgrader};
+use super::upgrader::{BY_HAND, Group, NodeCondition, Upgrader};
 
 const POOL: &str = "k8s.scaleway.com/pool-name";
 
@@ -40,7 +40,7 @@ pub(super) static SPEC: Spec = Spec {
 
 static NODE_POOLS: Upgrader = Upgrader {
     name: "Kapsule pool",
-    nodes: &[Is::Grouped],
+    nodes: &[NodeCondition::Grouped],
     group: Group::Label(&[POOL]),
     takes_latest: true,
     upgrade: &UPGRADE_POOL,

@@ -2,7 +2,7 @@
 
 use super::row::{Row, Topic, instruction_row};
 use super::spec::PoolLabel;
-use super::upgrader::{BY_HAND, Back, Follows, Is, Owner, Upgrader};
+use super::upgrader::{BY_HAND, Back, Follows, NodeCondition, Owner, Upgrader};
 use crate::inventory::Node;
 
 /// The label of a node pool. <https://karpenter.sh/docs/concepts/nodepools/>
@@ -12,7 +12,7 @@ const LABELS: [&str; 2] = [POOL, "karpenter.sh/provisioner-name"];
 
 pub(super) const POOLS: &[PoolLabel] = &[PoolLabel::Foreign(LABELS[0]), PoolLabel::Foreign(LABELS[1])];
 
-pub(super) const MADE_BY_KARPENTER: &[Is] = &[Is::Labelled(&LABELS)];
+pub(super) const MADE_BY_KARPENTER: &[NodeCondition] = &[NodeCondition::Labelled(&LABELS)];
 
 pub(crate) fn made_node(node: &Node) -> bool {
     NODES.manages(node, &Owner::default())

@@ -6,14 +6,14 @@ use std::sync::LazyLock;
 use super::eks::FARGATE_NAME;
 use super::hazards::Image;
 use super::spec::Variant;
-use super::upgrader::Is;
+use super::upgrader::NodeCondition;
 use super::{ALL, upgraders};
 
-fn upgrader_conditions() -> impl Iterator<Item = Is> {
+fn upgrader_conditions() -> impl Iterator<Item = NodeCondition> {
     upgraders()
         .flat_map(|upgrader| upgrader.nodes)
         .map(|is| match is {
-            Is::Not(is) => **is,
+            NodeCondition::Not(is) => **is,
             is => *is,
         })
 }
@@ -22,8 +22,8 @@ fn upgrader_conditions() -> impl Iterator<Item = Is> {
 pub(crate) fn kept_name_prefix(name: &str) -> Option<&'static str> {
     static PREFIXES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
         let prefixes = upgrader_conditions().filter_map(|is| match is {
-            Is::Named(prefix) => Some(prefix),
-            Is::Fargate => Some(FARGATE_NAME),
+            NodeCondition::Named(prefix) => Some(prefix),
+            NodeCondition::Fargate => Some(FARGATE_NAME),
             _ => None,
         });
         prefixes.collect()
@@ -34,7 +34,7 @@ pub(crate) fn kept_name_prefix(name: &str) -> Option<&'static str> {
 /// The ending of the kind of a machine's owner, if that shows its upgrader.
 pub(crate) fn kept_owner_kind(kind: &str) -> Option<&'static str> {
     upgrader_conditions().find_map(|is| match is {
-        Is::OwnedBy(endings) => endings.iter().copied().find(|ending| kind.ends_with(ending)),
+        NodeCondition::OwnedBy(endings) => endings.iter().copied().find(|ending| kind.ends_with(ending)),
         _ => None,
     })
 }
@@ -43,7 +43,7 @@ pub(crate) fn kept_owner_kind(kind: &str) -> Option<&'static str> {
 pub(crate) fn is_kept_value(value: &str) -> bool {
     static VALUES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
         let of_upgraders = upgrader_conditions().filter_map(|is| match is {
-            Is::LabelledAs(_, value) => Some(value),
+            NodeCondition::LabelledAs(_, value) => Some(value),
             _ => None,
         });
         let ends = ALL.iter().flat_map(|spec| spec.image_ends);

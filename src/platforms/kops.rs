@@ -8,7 +8,7 @@ use super::spec::{
     Asked, ChosenManager, Ending, KubeProxy, Marker, PoolLabel, ReleaseNotes, SELF_MANAGED, Spec, Variant,
     undocumented_way_back,
 };
-use super::upgrader::{BY_HAND, Follows, Group, Is, Upgrader};
+use super::upgrader::{BY_HAND, Follows, Group, NodeCondition, Upgrader};
 use crate::inventory::Node;
 use crate::inventory::os_image::System;
 use crate::inventory::version::Minor;
@@ -146,7 +146,7 @@ static CLOUD_MANAGER: ChosenManager = ChosenManager {
 
 static INSTANCE_GROUPS: Upgrader = Upgrader {
     name: "kOps instance group",
-    nodes: &[Is::Grouped],
+    nodes: &[NodeCondition::Grouped],
     group: Group::Label(&[GROUP]),
     takes_latest: true,
     upgrade: &ROLL_GROUP,
@@ -156,7 +156,7 @@ static INSTANCE_GROUPS: Upgrader = Upgrader {
 
 static SERVERS_BY_ROLE: Upgrader = Upgrader {
     name: "kOps role control-plane",
-    nodes: &[Is::Labelled(SERVER_ROLES)],
+    nodes: &[NodeCondition::Labelled(SERVER_ROLES)],
     group: Group::Role(SERVER_ROLES),
     takes_latest: true,
     upgrade: &ROLL_SERVERS,
@@ -166,7 +166,7 @@ static SERVERS_BY_ROLE: Upgrader = Upgrader {
 
 static WORKERS_BY_ROLE: Upgrader = Upgrader {
     name: "kOps role node",
-    nodes: &[Is::Labelled(WORKER_ROLE)],
+    nodes: &[NodeCondition::Labelled(WORKER_ROLE)],
     group: Group::Role(WORKER_ROLE),
     takes_latest: true,
     upgrade: &ROLL_WORKERS,

@@ -10,7 +10,7 @@ use super::spec::{
     Habits, KubeProxy, Lockstep, Loss, Marker, Offered, SELF_MANAGED, Spec, Variant, WayBack,
     updates_kube_proxy,
 };
-use super::upgrader::{BY_HAND, Back, Is, LINUX, Upgrader};
+use super::upgrader::{BY_HAND, Back, LINUX, NodeCondition, Upgrader};
 use super::{general, kubespray};
 
 pub(crate) static SPEC: Spec = Spec {
@@ -81,7 +81,7 @@ pub(super) const LIMITS: Limits = Limits {
 pub(crate) static HOSTS: Upgrader = Upgrader {
     name: "kubeadm host",
     // A vendor's build of the kubelet does not come from the packages of Kubernetes.
-    nodes: &[LINUX, Is::Upstream],
+    nodes: &[LINUX, NodeCondition::Upstream],
     upgrade: &WORKER,
     procedure: Procedure::Kubeadm,
     back: Back::By(&WORKERS_BACK),

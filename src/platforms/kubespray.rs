@@ -7,7 +7,7 @@ use super::kubeadm;
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Procedure, Reach, Row, Topic, command_row};
 use super::spec::{Asked, Habits, Lockstep, Spec, undocumented_way_back};
-use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
+use super::upgrader::{BY_HAND, Keeps, LINUX, NodeCondition, Upgrader};
 
 /// The argument that shows Kubespray on a kube-apiserver of kubeadm. Clusters that were built without kubeadm use that
 /// folder too.
@@ -87,7 +87,7 @@ pub(crate) const KUBE_PROXY_LEFT: &str = "# **Run the play for a worker soon**, 
 /// plane on them back.
 static SERVERS: Upgrader = Upgrader {
     name: "Kubespray control plane node",
-    nodes: &[Is::Server],
+    nodes: &[NodeCondition::Server],
     takes_latest: true,
     upgrade: &SERVERS_AGAIN,
     server: Some(&SERVERS_AGAIN),

@@ -66,13 +66,13 @@ impl ServerMinors {
 
 pub(super) const UPSTREAM_ALIKE: &str = "no stricter than upstream";
 
-/// The limit that a kubelet may be `older` minors behind every kube-apiserver. `date` is when the source was read or
+/// The limit that a kubelet may be `minors_behind` minors behind every kube-apiserver. `date` is when the source was read or
 /// changed.
-pub(super) const fn kubelet_limit(older: u16, source: &'static str, date: &'static str) -> Row {
+pub(super) const fn kubelet_limit(minors_behind: u16, source: &'static str, date: &'static str) -> Row {
     Row {
         component: Component::Kubelet,
         reference: Component::KubeApiserver,
-        older,
+        older: minors_behind,
         server: ServerMinors::All,
         confirmed: true,
         source,
@@ -105,15 +105,15 @@ impl Row {
 
     /// Restricts the minors of [`Self::on_servers`] to `minor` and every second one after it.
     pub(super) const fn every_second_from(self, minor: u16) -> Self {
-        self.repeating(minor, 2)
+        self.every_nth_minor_from(minor, 2)
     }
 
     /// Restricts the minors of [`Self::on_servers`] to `minor` and every third one after it.
     pub(super) const fn every_third_from(self, minor: u16) -> Self {
-        self.repeating(minor, 3)
+        self.every_nth_minor_from(minor, 3)
     }
 
-    const fn repeating(mut self, minor: u16, period: u16) -> Self {
+    const fn every_nth_minor_from(mut self, minor: u16, period: u16) -> Self {
         let ServerMinors::Every {
             modulus, remainder, ..
         } = &mut self.server

@@ -2,7 +2,7 @@
 
 use super::row::{Row, instruction_row};
 use super::spec::{MANAGED, Marker, Offered, PoolLabel, Spec, WayBack, updates_kube_proxy};
-use super::upgrader::{BY_HAND, Group, Is, Upgrader};
+use super::upgrader::{BY_HAND, Group, NodeCondition, Upgrader};
 
 /// The label of a node pool. <https://github.com/linode/linode-cloud-controller-manager>
 const POOL: &str = "lke.linode.com/pool-id";
@@ -29,7 +29,7 @@ pub(crate) static SPEC: Spec = Spec {
 
 static NODE_POOLS: Upgrader = Upgrader {
     name: "LKE node pool",
-    nodes: &[Is::Grouped],
+    nodes: &[NodeCondition::Grouped],
     group: Group::Label(&[POOL]),
     takes_latest: true,
     upgrade: &RECYCLE,

@@ -31,16 +31,16 @@ pub(crate) fn laptop_image_marker(text: &str) -> Option<&'static str> {
         })
 }
 
-/// The product that has made a cluster with these nodes, and with the platform `inside`.
-pub(super) fn find<'a>(
-    inside: &Spec,
+/// The product that has made a cluster with these nodes, and with the platform `inner_platform`.
+pub(super) fn detect_laptop_product<'a>(
+    inner_platform: &Spec,
     nodes: &(impl Iterator<Item = &'a Node> + Clone),
 ) -> Option<&'static Spec> {
     let any = |shows: fn(&Node) -> bool| nodes.clone().any(shows);
     // A real cluster can have one node with such an image or name, and must not get the advice to delete it.
     let all = |shows: fn(&Node) -> bool| any(shows) && nodes.clone().all(shows);
-    let is_k3s = *inside == k3s::SPEC;
-    let may_be_kubeadm = [&kubeadm::SPEC, &general::UNKNOWN].contains(&inside);
+    let is_k3s = *inner_platform == k3s::SPEC;
+    let may_be_kubeadm = [&kubeadm::SPEC, &general::UNKNOWN].contains(&inner_platform);
     if may_be_kubeadm && any(|node| MINIKUBE_LABELS.iter().any(|key| node.label(key).is_some())) {
         Some(&MINIKUBE)
     } else if may_be_kubeadm && any(|node| node.machine.is_of_kind) {

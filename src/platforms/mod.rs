@@ -45,7 +45,10 @@ pub(crate) mod talos;
 
 pub(crate) use carried::Carried;
 pub(crate) use find::{CloudManager, Product, Upgraders};
-pub(crate) use find::{chooser_of, chosen_manager, habits, joins_only_if_level, picks_image, product_checks};
+pub(crate) use find::{
+    habits, needs_uniform_nodes_to_join_host, picks_image, product_checks, terms_if_platform_chooses_version,
+    terms_of_platform_chosen_cloud_manager,
+};
 pub(crate) use find::{supports_downgrade, way_back};
 pub(crate) use hazards::{EmbeddedEtcd, EtcdUpgrade, Hint, Image, ImageEnd, Source};
 pub(crate) use kept::{is_kept_value, is_kept_workload, kept_argument, kept_name_prefix, kept_owner_kind};

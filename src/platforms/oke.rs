@@ -4,7 +4,7 @@ use super::hazards::Source;
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::row::{Row, instruction_row};
 use super::spec::{MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack};
-use super::upgrader::{BY_HAND, Group, Is, Upgrader};
+use super::upgrader::{BY_HAND, Group, NodeCondition, Upgrader};
 use crate::inventory::Node;
 
 /// The annotation with the identifier of a node pool, which OKE itself sets.
@@ -65,7 +65,7 @@ pub(super) const LIMITS: Limits = Limits {
 
 static NODE_POOLS: Upgrader = Upgrader {
     name: "OKE node pool",
-    nodes: &[Is::Grouped],
+    nodes: &[NodeCondition::Grouped],
     group: Group::Owner,
     upgrade: &UPGRADE_POOL,
     ..BY_HAND

@@ -3,7 +3,7 @@
 use super::limits::{Limits, kubelet_limit};
 use super::row::{Reach, Row, Topic, instruction_row};
 use super::spec::{Marker, Offered, SELF_MANAGED, Spec, WayBack};
-use super::upgrader::{AUTOMATIC, BY_HAND, Follows, Is, Keeps, LINUX, Upgrader};
+use super::upgrader::{AUTOMATIC, BY_HAND, Follows, Keeps, LINUX, NodeCondition, Upgrader};
 use crate::inventory::version::Minor;
 
 /// The systems that only OpenShift and OKD run. Other clusters use that of Fedora too.
@@ -91,7 +91,7 @@ static MACHINE_CONFIG_POOLS: Upgrader = Upgrader {
 
 static WINDOWS_OPERATOR: Upgrader = Upgrader {
     name: "Windows Machine Config Operator",
-    nodes: &[Is::Windows],
+    nodes: &[NodeCondition::Windows],
     // Its subscription can be manual.
     follows: Follows::Maybe,
     // https://github.com/openshift/windows-machine-config-operator#windows-nodes-kubernetes-component-upgrade

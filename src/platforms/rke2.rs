@@ -7,7 +7,7 @@ use super::row::{AFTER_BACKUP, MinorNote, Reach, Row, command_row};
 use super::spec::{
     Habits, Loss, Marker, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Spec, Variant, WayBack,
 };
-use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
+use super::upgrader::{BY_HAND, Keeps, LINUX, NodeCondition, Upgrader};
 use super::{general, rancher};
 
 pub(crate) static SPEC: Spec = Spec {
@@ -113,7 +113,7 @@ pub(super) const LIMITS: Limits = Limits {
 
 static NODES: Upgrader = Upgrader {
     name: "RKE2 host",
-    nodes: &[LINUX, Is::Built("+rke2")],
+    nodes: &[LINUX, NodeCondition::Built("+rke2")],
     keeps: Keeps::Node,
     upgrade: &AGENT,
     server: Some(&SERVER),

@@ -61,11 +61,11 @@ pub(crate) struct Room<'a> {
 }
 
 impl<'a> Room<'a> {
-    /// The nodes for which `is_such` holds, apart from those that are leaving, which never take new pods.
-    pub(crate) fn of(inventory: &'a Inventory, is_such: impl Fn(&Node) -> bool) -> Self {
+    /// The nodes for which `is_candidate` holds, apart from those that are leaving, which never take new pods.
+    pub(crate) fn of(inventory: &'a Inventory, is_candidate: impl Fn(&Node) -> bool) -> Self {
         let mut kinds: HashMap<_, Vec<_>> = HashMap::default();
         for (place, node) in inventory.nodes.iter().enumerate() {
-            if !node.is_leaving() && is_such(node) {
+            if !node.is_leaving() && is_candidate(node) {
                 kinds.entry(admission_kind(node)).or_default().push(place);
             }
         }

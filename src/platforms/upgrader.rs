@@ -17,7 +17,7 @@ pub(crate) struct Upgrader {
     /// The upgrader's unique name. Equality and hashing use only the name.
     pub(crate) name: &'static str,
     /// A node belongs to this upgrader if all of these conditions hold.
-    pub(crate) nodes: &'static [Is],
+    pub(crate) nodes: &'static [NodeCondition],
     /// The nodes that the upgrader can only upgrade together.
     pub(crate) group: Group,
     /// Whether one image is set for a whole pool, although single nodes are replaced.
@@ -139,8 +139,8 @@ pub(super) const AUTOMATIC: Upgrader = Upgrader {
 
 /// A condition on a node. `save --redact` keeps the texts that are named here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Is {
-    Not(&'static Is),
+pub(crate) enum NodeCondition {
+    Not(&'static NodeCondition),
     Windows,
     Fargate,
     /// The node runs a part of the control plane.
@@ -161,7 +161,7 @@ pub(crate) enum Is {
     Upstream,
 }
 
-pub(super) const LINUX: Is = Is::Not(&Is::Windows);
+pub(super) const LINUX: NodeCondition = NodeCondition::Not(&NodeCondition::Windows);
 
 /// Where the name of a group is found. `--pool-label` does not change it.
 #[derive(Clone, Copy, Debug)]
@@ -225,23 +225,23 @@ impl Upgrader {
         self.nodes.iter().all(|is| self.meets_condition(*is, node, owner))
     }
 
-    fn meets_condition(&self, is: Is, node: &Node, owner: &Owner) -> bool {
+    fn meets_condition(&self, condition: NodeCondition, node: &Node, owner: &Owner) -> bool {
         let version = node.kubelet.raw.as_deref().unwrap_or_default();
-        match is {
-            Is::Not(is) => !self.meets_condition(*is, node, owner),
-            Is::Windows => node.is_windows(),
-            Is::Fargate => node.fargate,
-            Is::Server => node.is_server(),
-            Is::Grouped => self.group_name(node, owner).is_some(),
-            Is::Labelled(keys) => keys.iter().any(|key| node.label(key).is_some()),
-            Is::LabelledAs(key, value) => node.label(key) == Some(value),
-            Is::Named(start) => node.name.starts_with(start),
-            Is::OwnedBy(endings) => {
+        match condition {
+            NodeCondition::Not(condition) => !self.meets_condition(*condition, node, owner),
+            NodeCondition::Windows => node.is_windows(),
+            NodeCondition::Fargate => node.fargate,
+            NodeCondition::Server => node.is_server(),
+            NodeCondition::Grouped => self.group_name(node, owner).is_some(),
+            NodeCondition::Labelled(keys) => keys.iter().any(|key| node.label(key).is_some()),
+            NodeCondition::LabelledAs(key, value) => node.label(key) == Some(value),
+            NodeCondition::Named(start) => node.name.starts_with(start),
+            NodeCondition::OwnedBy(endings) => {
                 let kind = owner.kind.as_deref();
                 kind.is_some_and(|kind| endings.iter().any(|ending| kind.ends_with(ending)))
             }
-            Is::Built(text) => version.contains(text),
-            Is::Upstream => (node.kubelet.version.as_ref())
+            NodeCondition::Built(text) => version.contains(text),
+            NodeCondition::Upstream => (node.kubelet.version.as_ref())
                 .map_or(!version.contains(['+', '-']), |it| vendors_suffix(it).is_empty()),
         }
     }

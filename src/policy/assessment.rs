@@ -47,10 +47,10 @@ impl Assessment {
     /// The keys of the findings that would fail the same question as OUT OF POLICY without a target. Findings about a
     /// version that the platform chooses are left out.
     pub(crate) fn keys_failing_today(&self, fail_on: Option<FailOn>) -> BTreeSet<String> {
-        let threshold = gate::threshold(fail_on, false);
+        let threshold = gate::lowest_failing_severity(fail_on, false);
         let failing = self.findings.iter().filter(|it| {
             it.is_out_of_policy_today()
-                && it.evidence.chosen().is_none()
+                && it.evidence.terms_if_version_chosen_by_platform().is_none()
                 && threshold.is_some_and(|least| it.severity >= least)
                 && !self.accepted.covers(it)
         });
@@ -71,7 +71,7 @@ impl Assessment {
         });
         rules::sort_findings(&mut self.findings);
         self.verdict = gate::verdict(&self.findings, &self.gaps);
-        self.gate = gate::gate(question, &self.findings, &self.accepted, &self.gaps, self.verdict);
+        self.gate = gate::decide_gate(question, &self.findings, &self.accepted, &self.gaps, self.verdict);
         self
     }
 }

@@ -17,7 +17,7 @@ use crate::platforms::Spec;
 
 /// Judges `inventory` by `policy`.
 pub fn evaluate(inventory: &Inventory, policy: &Policy, question: &Question) -> Assessment {
-    evaluate_by(
+    evaluate_with_rules(
         rules::ALL,
         inventory,
         policy,
@@ -27,7 +27,7 @@ pub fn evaluate(inventory: &Inventory, policy: &Policy, question: &Question) -> 
 }
 
 /// Judges `inventory` by `policy`, with only the given rules.
-pub(crate) fn evaluate_by(
+pub(crate) fn evaluate_with_rules(
     rules: Rules,
     inventory: &Inventory,
     policy: &Policy,
@@ -58,14 +58,14 @@ pub(crate) fn evaluate_by(
     let findings = rules::judge(rules, &context);
     let mut gaps = all_gaps(inventory, policy, target_gap, apiservers);
     // `in_policy` is decided before the gaps about a rollback are added, because they do not concern today's state.
-    let in_policy = gate::in_policy(&findings, &gaps);
+    let in_policy = gate::is_in_policy_today(&findings, &gaps);
     if back_to.is_some() {
         gaps.extend(rollback::gaps_for_unreported_min_compatibility(inventory));
         Gap::sort(&mut gaps);
     }
     let columns = match back_to {
         Some(minor) => apiservers.map(|_| minor).into_iter().collect(),
-        None => matrix::columns((apiservers, Spec::of(inventory)), hop, asked.is_none()),
+        None => matrix::column_minors((apiservers, Spec::of(inventory)), hop, asked.is_none()),
     };
     let (rows, lagging_kubelets) = assess_nodes(&context, &columns);
     let verdict = gate::verdict(&findings, &gaps);
@@ -75,7 +75,7 @@ pub(crate) fn evaluate_by(
         target: asked,
         verdict,
         in_policy,
-        gate: gate::gate(question, &findings, &accepted, &gaps, verdict),
+        gate: gate::decide_gate(question, &findings, &accepted, &gaps, verdict),
         accepted,
         lagging_kubelets,
         lagging_managers: rules::post_upgrade::lagging_managers(&context),
@@ -90,13 +90,13 @@ pub(crate) fn evaluate_by(
 fn all_gaps(
     inventory: &Inventory,
     policy: &Policy,
-    of_target: Option<Gap>,
+    target_gap: Option<Gap>,
     apiservers: Option<Apiservers>,
 ) -> Vec<Gap> {
     let mut gaps = inventory.gaps.clone();
-    gaps.extend(gate::gap_for_unreported_unread(inventory, apiservers));
-    gaps.extend(super::policy_file::gaps_for_lost_zeros(policy));
-    gaps.extend(of_target);
+    gaps.extend(gate::gap_for_unread_data_without_own_gap(inventory, apiservers));
+    gaps.extend(super::policy_file::gaps_for_minors_missing_trailing_zero(policy));
+    gaps.extend(target_gap);
     Gap::sort(&mut gaps);
     gaps
 }

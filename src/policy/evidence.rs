@@ -271,7 +271,7 @@ pub struct NoLegalPlan {
 
 impl Evidence {
     /// The platform's terms, if the finding is about a version that the platform chooses and that no step can fix.
-    pub(crate) const fn chosen(&self) -> Option<&'static ChosenManager> {
+    pub(crate) const fn terms_if_version_chosen_by_platform(&self) -> Option<&'static ChosenManager> {
         match self {
             Self::Behind(Behind { chosen, .. }) | Self::Newer(Newer { chosen, .. }) => *chosen,
             _ => None,
@@ -365,7 +365,7 @@ impl Evidence {
     }
 
     /// Sources besides that of the rule: for limits of platforms and custom policies, and for ends of support.
-    pub(super) fn sources(&self) -> Vec<&str> {
+    pub(super) fn extra_sources(&self) -> Vec<&str> {
         let limits: Vec<&Limit> = match self {
             Self::Behind(Behind { groups, .. }) | Self::Newer(Newer { groups, .. }) => {
                 groups.iter().map(|group| &group.limit).collect()

@@ -140,12 +140,12 @@ impl InputFile<'_> {
     }
 }
 
-fn unknown_name_message(what: &str, typed: &str, known: &[&str]) -> String {
+fn unknown_name_message(kind_of_name: &str, typed: &str, known: &[&str]) -> String {
     let advice = match nearest(&typed.to_lowercase(), known.iter().copied()) {
         Some(near) => format!("write {near}"),
         None => format!("use one of {}", known.join(", ")),
     };
-    format!("unknown {what} \"{}\"; {advice}", typed.escape_debug())
+    format!("unknown {kind_of_name} \"{}\"; {advice}", typed.escape_debug())
 }
 
 /// The text before and after the place of an error.

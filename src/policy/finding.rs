@@ -34,7 +34,7 @@ impl Finding {
     /// The source of the rule, then those of the evidence.
     pub fn citations(&self) -> Vec<String> {
         let mut cited = vec![self.rule.source];
-        for source in self.evidence.sources() {
+        for source in self.evidence.extra_sources() {
             if !cited.contains(&source) {
                 cited.push(source);
             }

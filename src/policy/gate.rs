@@ -93,7 +93,7 @@ pub(super) fn verdict(findings: &[Finding], gaps: &[Gap]) -> Verdict {
 }
 
 /// Whether today's state is within the policy, whatever the target is.
-pub(super) fn in_policy(findings: &[Finding], gaps: &[Gap]) -> Option<bool> {
+pub(super) fn is_in_policy_today(findings: &[Finding], gaps: &[Gap]) -> Option<bool> {
     if findings.iter().any(Finding::is_out_of_policy_today) {
         return Some(false);
     }
@@ -101,7 +101,7 @@ pub(super) fn in_policy(findings: &[Finding], gaps: &[Gap]) -> Option<bool> {
 }
 
 /// The lowest severity that fails the gate; `None` for `--fail-on never`.
-pub(super) const fn threshold(fail_on: Option<FailOn>, has_target: bool) -> Option<Severity> {
+pub(super) const fn lowest_failing_severity(fail_on: Option<FailOn>, has_target: bool) -> Option<Severity> {
     match fail_on {
         None => Some(Gate::default_threshold(has_target)),
         Some(FailOn::Severity(severity)) => Some(severity),
@@ -110,14 +110,14 @@ pub(super) const fn threshold(fail_on: Option<FailOn>, has_target: bool) -> Opti
 }
 
 /// The result of the gate. Accepted findings are ignored; gaps cannot be accepted.
-pub(super) fn gate(
+pub(super) fn decide_gate(
     question: &Question,
     findings: &[Finding],
     accepted: &Acceptance,
     gaps: &[Gap],
     verdict: Verdict,
 ) -> Gate {
-    let threshold = threshold(question.fail_on, question.is_about_a_move());
+    let threshold = lowest_failing_severity(question.fail_on, question.is_about_a_move());
     let counting = findings.iter().filter(|finding| !accepted.covers(finding));
     let worst = counting.map(|finding| finding.severity).max();
     // If the blockers are accepted, a required gap still counts, although the verdict is not unknown.
@@ -130,7 +130,7 @@ pub(super) fn gate(
 ///
 /// Collectors and readers normally add these gaps, with the command that closes them. This one is a safeguard: however
 /// an inventory was made, nothing unread may count as judged.
-pub(super) fn gap_for_unreported_unread(
+pub(super) fn gap_for_unread_data_without_own_gap(
     inventory: &Inventory,
     apiservers: Option<Apiservers>,
 ) -> Option<Gap> {

@@ -69,11 +69,11 @@ impl<'a> Running<'a> {
         own.filter_map(|it| Self::instance(it, inventory))
     }
 
-    /// The version of a kube-proxy, to compare with the goal of an upgrade. `carried` are the DaemonSets that the
+    /// The version of a kube-proxy, to compare with the goal of an upgrade. `control_plane_daemon_sets` are the DaemonSets that the
     /// platform updates with the control plane. Any other is an add-on, which providers do not build for every patch.
-    pub(crate) fn kube_proxy(proxy: &'a KubeProxy, carried: &[&str]) -> Option<Self> {
+    pub(crate) fn kube_proxy(proxy: &'a KubeProxy, control_plane_daemon_sets: &[&str]) -> Option<Self> {
         Some(Self {
-            has_own_patches: is_add_on(proxy, carried),
+            has_own_patches: is_add_on(proxy, control_plane_daemon_sets),
             ..Self::image(proxy.version.as_ref()?)
         })
     }
@@ -111,9 +111,12 @@ impl<'a> Running<'a> {
     }
 }
 
-/// Whether no step for a patch updates this kube-proxy. `carried` are the DaemonSets that go with the control plane.
-pub(crate) fn is_add_on(proxy: &KubeProxy, carried: &[&str]) -> bool {
-    proxy.unit != ProxyUnit::Static && !proxy.workload().is_some_and(|it| it.is_one_of(carried))
+/// Whether no step for a patch updates this kube-proxy. `control_plane_daemon_sets` are the DaemonSets that go with the control plane.
+pub(crate) fn is_add_on(proxy: &KubeProxy, control_plane_daemon_sets: &[&str]) -> bool {
+    proxy.unit != ProxyUnit::Static
+        && !proxy
+            .workload()
+            .is_some_and(|it| it.is_one_of(control_plane_daemon_sets))
 }
 
 impl Goal {

@@ -24,12 +24,12 @@ pub struct SkewLimit {
 }
 
 impl SkewLimit {
-    /// Whether the row applies to `component` at the minor `own`, compared with `reference`.
-    pub(super) fn is_for(&self, component: Component, reference: Component, own: Minor) -> bool {
+    /// Whether the row applies to `component` at the minor `component_minor`, compared with `reference`.
+    pub(super) fn is_for(&self, component: Component, reference: Component, component_minor: Minor) -> bool {
         self.component == component
             && self.reference == reference
-            && self.from <= own
-            && self.to.is_none_or(|to| own <= to)
+            && self.from <= component_minor
+            && self.to.is_none_or(|to| component_minor <= to)
     }
 }
 
@@ -163,12 +163,13 @@ pub fn floor(component: Component, min_compatibility: Minor) -> Option<Minor> {
     }
 }
 
-/// The row for `component` at the minor `own`, compared with `reference`.
+/// The row for `component` at the minor `component_minor`, compared with `reference`.
 pub(crate) fn limit(
     rows: &[SkewLimit],
     component: Component,
     reference: Component,
-    own: Minor,
+    component_minor: Minor,
 ) -> Option<&SkewLimit> {
-    rows.iter().find(|row| row.is_for(component, reference, own))
+    rows.iter()
+        .find(|row| row.is_for(component, reference, component_minor))
 }

@@ -15,7 +15,7 @@ use crate::platforms::Spec;
 const PREVIEW_MINORS: usize = 3;
 
 /// The platform's minors on the way to `target`, or those of the preview.
-pub(super) fn columns(
+pub(super) fn column_minors(
     (apiservers, platform): (Option<Apiservers>, &Spec),
     target: Option<Minor>,
     preview: bool,
@@ -263,13 +263,13 @@ impl<'a> Matrix<'a> {
     fn component_state(
         &self,
         component: Component,
-        own: Minor,
+        component_minor: Minor,
         column: &ControlPlaneColumn,
         reasons: &mut Vec<String>,
     ) -> CellState {
         let Apiservers { lo, hi } = column.at;
         let is_kubelet = component == Component::Kubelet;
-        let newer = self.policy.is_newer(component, own, lo);
+        let newer = self.policy.is_newer(component, component_minor, lo);
         if newer {
             let key = if is_kubelet {
                 column.kubelet_newer
@@ -280,7 +280,7 @@ impl<'a> Matrix<'a> {
         }
         if self
             .policy
-            .is_behind_today(component, own, hi, column.min_compatibility)
+            .is_behind_today(component, component_minor, hi, column.min_compatibility)
         {
             let key = if is_kubelet {
                 column.kubelet_behind
@@ -291,7 +291,7 @@ impl<'a> Matrix<'a> {
             CellState::Behind
         } else if newer {
             CellState::Newer
-        } else if self.policy.is_behind(component, own, hi.next()) {
+        } else if self.policy.is_behind(component, component_minor, hi.next()) {
             CellState::AtLimit
         } else {
             CellState::Ok

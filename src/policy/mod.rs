@@ -31,4 +31,4 @@ pub(crate) mod waiver_index;
 pub mod waivers;
 
 pub use evaluate::evaluate;
-pub(crate) use evaluate::evaluate_by;
+pub(crate) use evaluate::evaluate_with_rules;

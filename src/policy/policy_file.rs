@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 use super::file_error::{FileError, InputFile};
 use super::limits::{POLICY_URL, SkewLimit};
-use super::question::with_lost_zero;
+use super::question::minor_with_trailing_zero_restored;
 use super::skew_policy::{Policy, PolicyKind, StricterLimit};
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason};
@@ -189,7 +189,7 @@ impl TryFrom<LimitFields> for Limit {
             if let (Some(MinorText(from)), Some(MinorText(to))) = (from, to)
                 && from > to
             {
-                let hint = with_lost_zero(to).map_or_default(|meant| {
+                let hint = minor_with_trailing_zero_restored(to).map_or_default(|meant| {
                     format!("; an unquoted {meant} may have become {to}, so quote it: \"{meant}\"")
                 });
                 return Err(format!(
@@ -242,7 +242,7 @@ pub(crate) fn warnings(policy: &Policy) -> Vec<String> {
 
 /// A gap for each minor of a policy file that has lost its last zero in YAML (1.3 for 1.30), because the limit then
 /// applies to other clusters than were meant, or to none. Such a file must still open, so it is no error.
-pub(super) fn gaps_for_lost_zeros(policy: &Policy) -> Vec<Gap> {
+pub(super) fn gaps_for_minors_missing_trailing_zero(policy: &Policy) -> Vec<Gap> {
     let limits = policy
         .stricter
         .iter()
@@ -261,7 +261,9 @@ pub(super) fn gaps_for_lost_zeros(policy: &Policy) -> Vec<Gap> {
     });
     let lost: BTreeSet<GapReason> = minors
         .filter_map(|(key, minor)| {
-            let minor = minor.filter(|minor| with_lost_zero(*minor).is_some())?.number();
+            let minor = minor
+                .filter(|minor| minor_with_trailing_zero_restored(*minor).is_some())?
+                .number();
             let key = key.to_owned();
             Some(GapReason::LostZero { key, minor })
         })

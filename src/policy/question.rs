@@ -119,7 +119,7 @@ pub enum TargetError {
          such as --target 1.36"
     )]
     Upwards(String),
-    #[error("{}", not_below_message(*.target, *.newest, *.back))]
+    #[error("{}", rollback_target_not_older_message(*.target, *.newest, *.back))]
     NotBelow {
         target: Minor,
         newest: Minor,
@@ -143,7 +143,7 @@ fn other_major_message(typed: &str) -> String {
 
 /// The message for a rollback target that is not below the newest kube-apiserver. A user who repeats the command after a
 /// rollback is pointed to `--verify`, and not to a lower target.
-fn not_below_message(target: Minor, newest: Minor, back: Minor) -> String {
+fn rollback_target_not_older_message(target: Minor, newest: Minor, suggested_target: Minor) -> String {
     if target == newest {
         format!(
             "kube-apiserver already runs {target}: to check that the rollback to it has ended, add --verify"
@@ -151,7 +151,7 @@ fn not_below_message(target: Minor, newest: Minor, back: Minor) -> String {
     } else {
         format!(
             "target {target} is not below kube-apiserver {newest}, and --rollback goes back: leave --target out, or \
-             give --target {back}"
+             give --target {suggested_target}"
         )
     }
 }
@@ -272,13 +272,13 @@ fn is_number(part: &str) -> bool {
 }
 
 /// The minor that was meant, if YAML may have dropped its zero: an unquoted 1.40 reads as 1.4.
-pub(super) fn with_lost_zero(minor: Minor) -> Option<Minor> {
+pub(super) fn minor_with_trailing_zero_restored(minor: Minor) -> Option<Minor> {
     let meant = Minor::new(minor.number().saturating_mul(10));
     (minor.number() < 10 && meant >= OLDEST_TARGET).then_some(meant)
 }
 
 fn too_old_error(minor: Minor, has_patch: bool) -> TargetError {
-    match with_lost_zero(minor) {
+    match minor_with_trailing_zero_restored(minor) {
         Some(meant) if !has_patch => TargetError::LostZero { typed: minor, meant },
         _ => TargetError::TooOld(minor),
     }

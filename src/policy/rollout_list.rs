@@ -16,7 +16,7 @@ pub(crate) fn matches_no_node_by_mistake(
     let (all, mut controllers) = (names_as_set(rollout), inventory.extras.controllers.iter());
     let matches = inventory.nodes.iter().any(|node| is_listed(node, &all))
         || controllers.any(|it| rollout.iter().any(|name| it.is_on(name)));
-    if matches || inventory.leaves_out(Resource::Nodes) {
+    if matches || inventory.may_have_unread(Resource::Nodes) {
         return false;
     }
     let meets = |node: &Node| Running::kubelet(node)?.meets(goal.release, false);

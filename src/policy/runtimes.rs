@@ -32,7 +32,7 @@ impl RuntimeEnd {
 
     /// Whether a kubelet that is upgraded from `from` to `to` reaches this end of support. An end that is only announced
     /// may come with any later minor.
-    pub(crate) fn is_between(&self, from: Minor, to: Minor) -> bool {
+    pub(crate) fn is_reached_by_kubelet_upgrade(&self, from: Minor, to: Minor) -> bool {
         let latest = if self.is_only_announced() {
             to
         } else {
@@ -83,7 +83,7 @@ pub(crate) fn support_ends_before(node: &Node, target: Minor) -> impl Iterator<I
     let kubelet = node.kubelet.version.as_ref().map(Version::minor);
 
     ENDS.iter().filter(move |end| {
-        let on_the_way = kubelet.is_some_and(|kubelet| end.is_between(kubelet, target));
+        let on_the_way = kubelet.is_some_and(|kubelet| end.is_reached_by_kubelet_upgrade(kubelet, target));
         let version = || {
             node.runtime
                 .as_deref()?

@@ -121,12 +121,17 @@ impl Policy {
                 .is_some_and(|floor| own < floor)
     }
 
-    /// Whether `component` at the minor `own` is too new if the oldest apiserver runs `lo`.
+    /// Whether `component` at the minor `component_minor` is too new if the oldest apiserver runs `oldest_apiserver`.
     #[expect(clippy::unused_self, reason = "no platform tightens this direction")]
-    pub(crate) fn is_newer(&self, component: Component, own: Minor, lo: Minor) -> bool {
-        let newer =
-            limits::limit(UPSTREAM, component, Component::KubeApiserver, own).map_or(0, |row| row.newer);
-        lo.behind(own) > i32::from(newer)
+    pub(crate) fn is_newer(
+        &self,
+        component: Component,
+        component_minor: Minor,
+        oldest_apiserver: Minor,
+    ) -> bool {
+        let newer = limits::limit(UPSTREAM, component, Component::KubeApiserver, component_minor)
+            .map_or(0, |row| row.newer);
+        oldest_apiserver.behind(component_minor) > i32::from(newer)
     }
 
     /// The allowed distance between a kube-proxy and the kubelet of its node, in either direction.
@@ -139,8 +144,13 @@ impl Policy {
     }
 
     /// The allowed distance between apiservers.
-    pub(crate) fn spread_limit(&self, lo: Minor, hi: Minor) -> BindingLimit<'_> {
-        self.older(Component::KubeApiserver, Component::KubeApiserver, lo, hi)
+    pub(crate) fn spread_limit(&self, oldest_apiserver: Minor, newest_apiserver: Minor) -> BindingLimit<'_> {
+        self.older(
+            Component::KubeApiserver,
+            Component::KubeApiserver,
+            oldest_apiserver,
+            newest_apiserver,
+        )
     }
 
     /// The oldest minor of `component` that is not [behind](Self::is_behind_today) this kube-apiserver.
@@ -156,8 +166,13 @@ impl Policy {
         allowed.last().unwrap_or(newest)
     }
 
-    pub(crate) fn is_spread(&self, lo: Minor, hi: Minor) -> bool {
-        lo.distance(hi) > self.spread_limit(lo, hi).older
+    pub(crate) fn are_apiservers_too_far_apart(
+        &self,
+        oldest_apiserver: Minor,
+        newest_apiserver: Minor,
+    ) -> bool {
+        oldest_apiserver.distance(newest_apiserver)
+            > self.spread_limit(oldest_apiserver, newest_apiserver).older
     }
 
     /// The newest apiserver minor that a kubelet or kube-proxy at `own` supports.

@@ -144,11 +144,11 @@ fn resolve_upgrade(target: &Target, inventory: &Inventory, apiservers: Option<Ap
 
 /// Whether every apiserver of this cluster already runs a fixed target or a newer version.
 pub fn is_done(target: &Target, inventory: &Inventory) -> bool {
-    is_met(target, inventory) && !server_has_another_suffix(target, inventory)
+    all_apiservers_run_at_least(target, inventory) && !server_has_another_suffix(target, inventory)
 }
 
 /// Whether every apiserver already runs the target's release or a newer one, whatever suffix `/version` has.
-fn is_met(target: &Target, inventory: &Inventory) -> bool {
+fn all_apiservers_run_at_least(target: &Target, inventory: &Inventory) -> bool {
     let both = Goal::of_target(target, inventory).zip(Apiservers::of(inventory));
     both.is_some_and(|(goal, apiservers)| {
         // Where only an emulation flag was read, nothing shows the patch.
@@ -161,9 +161,10 @@ fn is_met(target: &Target, inventory: &Inventory) -> bool {
     })
 }
 
-/// Whether the target [is met](is_met), and is the minor of every apiserver.
+/// Whether the target [is met](all_apiservers_run_at_least), and is the minor of every apiserver.
 pub(super) fn is_reached(target: &Target, inventory: &Inventory) -> bool {
-    Apiservers::of(inventory) == target.minor().map(Apiservers::all_at) && is_met(target, inventory)
+    Apiservers::of(inventory) == target.minor().map(Apiservers::all_at)
+        && all_apiservers_run_at_least(target, inventory)
 }
 
 /// The text of the target, if it is taken out of the question: by `--allow-reached`, or because this is one of many
@@ -182,7 +183,7 @@ pub(crate) fn text_if_reached(
             Apiservers::newest_binary(inventory) == Some(minor)
                 && patch_to_go_back_to(target, inventory).is_none()
         }
-        (false, true, true) => is_met(target, inventory),
+        (false, true, true) => all_apiservers_run_at_least(target, inventory),
         (false, false, true) => is_done(target, inventory),
         (false, true, false) => !is_for_nodes && is_reached(target, inventory),
         (_, false, _) => false,

@@ -75,7 +75,8 @@ impl TryFrom<Fields> for Entry {
     fn try_from(fields: Fields) -> Result<Self, Self::Error> {
         let is_blank = |name: &String| name.trim().is_empty();
         if let Some(Written(budgets)) = &fields.budgets {
-            return check_budgets(budgets.as_deref().unwrap_or_default(), &fields).map(|()| Self(fields));
+            return validate_disruption_budget_names(budgets.as_deref().unwrap_or_default(), &fields)
+                .map(|()| Self(fields));
         }
         // A blank field must never widen a waiver to all nodes. If one of `nodes` and `pool` is filled in, the other may
         // be null.
@@ -92,7 +93,7 @@ impl TryFrom<Fields> for Entry {
     }
 }
 
-fn check_budgets(budgets: &[String], fields: &Fields) -> Result<(), &'static str> {
+fn validate_disruption_budget_names(budgets: &[String], fields: &Fields) -> Result<(), &'static str> {
     let is_name = |name: &str| !name.is_empty() && !name.contains(['/', '*', ' ']);
     let is_budget = |it: &String| {
         it.trim()

@@ -33,7 +33,7 @@ impl WaiverIndex {
         for (place, waiver) in waivers.iter().enumerate() {
             let scopes = by_key.entry(waiver.key.clone()).or_default();
             let add = |places: &mut Places, name: String| places.entry(name).or_default().push(place);
-            scopes.whole.extend(waiver.is_whole().then_some(place));
+            scopes.whole.extend(waiver.has_no_scope().then_some(place));
             for node in &waiver.nodes {
                 add(&mut scopes.named, node.to_ascii_lowercase());
             }

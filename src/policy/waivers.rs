@@ -39,7 +39,7 @@ pub struct Waiver {
 
 impl Waiver {
     /// Whether the waiver is not limited to nodes, a pool or budgets.
-    pub(super) fn is_whole(&self) -> bool {
+    pub(super) fn has_no_scope(&self) -> bool {
         self.pool.is_none() && self.nodes.is_empty() && self.budgets.is_empty()
     }
 
@@ -125,7 +125,7 @@ impl Accepted {
 
     /// Whether the waiver covers all nodes.
     pub fn is_whole(&self) -> bool {
-        self.waiver.is_whole()
+        self.waiver.has_no_scope()
     }
 }
 
@@ -157,10 +157,10 @@ impl<'a> Matching<'a> {
         Self { waivers, matched }
     }
 
-    /// The part of a finding or risk with these nodes and budgets that the waivers in `own` accept.
+    /// The part of a finding or risk with these nodes and budgets that the waivers in `candidates` accept.
     pub(crate) fn accepted_part(
         &mut self,
-        own: &Candidates<'_>,
+        candidates: &Candidates<'_>,
         nodes: &[String],
         budgets: &[String],
     ) -> Coverage {
@@ -174,11 +174,11 @@ impl<'a> Matching<'a> {
             is_valid
         };
         let mut coverage = Coverage::default();
-        for place in own.without_scope() {
+        for place in candidates.without_scope() {
             coverage.is_whole |= matches(place, nodes);
         }
         for node in nodes {
-            for place in own.naming_node(node) {
+            for place in candidates.naming_node(node) {
                 if matches(place, std::slice::from_ref(node)) {
                     coverage.nodes.insert(node.clone());
                 }
@@ -186,7 +186,7 @@ impl<'a> Matching<'a> {
         }
         let mut covered = BTreeSet::new();
         for budget in budgets {
-            for place in own.naming_budget(budget) {
+            for place in candidates.naming_budget(budget) {
                 if matches(place, &[]) {
                     covered.insert(budget);
                 }

@@ -98,7 +98,7 @@ pub(crate) fn replaced_nodes_note(replaced: &Replaced, at_most: usize) -> String
         let nodes = count(pool.nodes, "node");
         format!(
             "pool {} ({nodes})",
-            pool.name.as_deref().unwrap_or(replaced.unpooled)
+            pool.name.as_deref().unwrap_or(replaced.name_for_no_pool)
         )
     });
     let shown: Vec<String> = shown.collect();
@@ -121,7 +121,7 @@ pub(crate) fn rollback_cost(step: &Step, advice: &StepAdvice) -> Option<String> 
             kube_proxy_updates,
         } => (node_rolls, kube_proxy_updates),
     };
-    if let Some(platform) = advice.without_downgrade() {
+    if let Some(platform) = advice.platform_not_supporting_rollback() {
         return Some(format!("may be final: {platform} supports no downgrade"));
     }
     let (of_nodes, of_proxies) = (

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::node_rows::{self, Shown};
 use super::patch::{self, Patch};
-use super::sentences::thousands;
+use super::sentences::with_thousands_separators;
 
 use crate::report::{Cell, CellState, Judgement, NodeRow, PoolRow};
 
@@ -107,17 +107,22 @@ impl Column {
         word.to_owned()
     }
 
-    /// The cell of a node in this column. `unpooled` is the pool name to show for nodes without a pool.
-    pub(super) fn node_value<'a>(self, row: &'a NodeRow, report: &Judgement, unpooled: &str) -> Value<'a> {
-        let state = |cell: &Cell| Value::State(cell.state, node_rows::distances(cell));
+    /// The cell of a node in this column. `no_pool_label` is the pool name to show for nodes without a pool.
+    pub(super) fn node_value<'a>(
+        self,
+        row: &'a NodeRow,
+        report: &Judgement,
+        no_pool_label: &str,
+    ) -> Value<'a> {
+        let state = |cell: &Cell| Value::State(cell.state, node_rows::minors_behind_text(cell));
         match self {
             Self::Node => value_from_cluster(Some(&row.name)),
-            Self::Pool if row.pool.is_none() => Value::Words(unpooled.to_owned()),
+            Self::Pool if row.pool.is_none() => Value::Words(no_pool_label.to_owned()),
             Self::Pool => value_from_cluster(row.pool.as_deref()),
             Self::Status => Value::Words(node_rows::status(row).to_owned()),
             Self::Kubelet => value_from_cluster(Some(node_rows::kubelet(row))),
             Self::KubeProxy => Value::Read(node_rows::kube_proxy(row)),
-            Self::Pair => Value::Words(node_rows::pair_distance(row)),
+            Self::Pair => Value::Words(node_rows::kubelet_to_proxy_distance_text(row)),
             Self::Now => state(&row.now),
             Self::Patch => patch_value(report, std::iter::once(row)),
             Self::Minor(index) => row.hops.get(index).map_or(Value::Words(String::new()), state),
@@ -131,9 +136,11 @@ impl Column {
 
     pub(super) fn pool_value<'a>(self, pool: &'a PoolRow, report: &Judgement) -> Value<'a> {
         match self {
-            Self::Pool if pool.name.is_none() => Value::Words(node_rows::unpooled(&report.nodes).to_owned()),
+            Self::Pool if pool.name.is_none() => {
+                Value::Words(node_rows::no_pool_label(&report.nodes).to_owned())
+            }
             Self::Pool => value_from_cluster(pool.name.as_deref()),
-            Self::Nodes => Value::Words(thousands(pool.nodes)),
+            Self::Nodes => Value::Words(with_thousands_separators(pool.nodes)),
             Self::Ready => Value::Words(ready_count(pool)),
             Self::Kubelet => match Patch::of(report) {
                 Some(patch) => {
@@ -181,10 +188,14 @@ pub(super) fn shown_pools(report: &Judgement, shown: &Shown<'_>) -> Vec<PoolRow>
 
 /// How many nodes of a pool are Ready and cordoned: "2 of 3, 1 cordoned".
 fn ready_count(pool: &PoolRow) -> String {
-    let ready = format!("{} of {}", thousands(pool.ready), thousands(pool.nodes));
+    let ready = format!(
+        "{} of {}",
+        with_thousands_separators(pool.ready),
+        with_thousands_separators(pool.nodes)
+    );
     match pool.cordoned {
         0 => ready,
-        cordoned => format!("{ready}, {} cordoned", thousands(cordoned)),
+        cordoned => format!("{ready}, {} cordoned", with_thousands_separators(cordoned)),
     }
 }
 
@@ -195,7 +206,7 @@ fn version_counts<V: ToString + Copy>(by_minor: &BTreeMap<Option<V>, usize>) -> 
     }
     let of_minor = by_minor.iter().map(|(minor, nodes)| {
         let minor = minor.map_or_else(|| "?".to_owned(), |minor| minor.to_string());
-        format!("{minor} ×{}", thousands(*nodes))
+        format!("{minor} ×{}", with_thousands_separators(*nodes))
     });
     Value::Words(of_minor.collect::<Vec<_>>().join(", "))
 }

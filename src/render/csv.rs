@@ -38,7 +38,7 @@ pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> i
     sheet.write_non_node_row(
         "gate",
         if report.gate.passed { "passed" } else { "failed" },
-        &sentences::gate(report),
+        &sentences::gate_description(report),
     )?;
     for assumed in &report.assumed {
         sheet.write_non_node_row(
@@ -51,7 +51,7 @@ pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> i
         sheet.write_non_node_row(
             "excluded",
             &escape_cell(&excluded.selector),
-            &sentences::excluded(excluded),
+            &sentences::excluded_nodes_text(excluded),
         )?;
     }
     for accepted in &report.accepted {
@@ -59,7 +59,7 @@ pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> i
             sheet.write_non_node_row(
                 "accepted",
                 &escape_cell(&accepted.waiver.key),
-                &sentences::acceptance(accepted),
+                &sentences::waiver_line(accepted),
             )?;
         }
     }
@@ -70,7 +70,7 @@ pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> i
         sheet.write_padded_row(node_fields(row))?;
     }
     for gap in &report.not_assessed {
-        let text = sentences::gap_in(gap, report);
+        let text = sentences::gap_texts_for_report(gap, report);
         let weight = if text.required { "required" } else { "optional" };
         let more = match text.more_objects {
             0 => String::new(),

@@ -74,7 +74,7 @@ impl Write for Escaping<'_> {
 }
 
 /// Replaces unsafe characters in a YAML text by `\UXXXXXXXX`. The serializer must have put all of them in double quotes.
-pub(crate) fn yaml(text: &str) -> Cow<'_, str> {
+pub(crate) fn escape_unsafe_yaml_chars(text: &str) -> Cow<'_, str> {
     escape_chars_where(text, is_hostile_in_document, |c, out| {
         write!(out, "\\U{:08X}", u32::from(c)).expect("a string takes every write");
     })

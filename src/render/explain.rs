@@ -49,7 +49,7 @@ pub(crate) fn is_platform(name: &str) -> bool {
 }
 
 /// Writes a platform's limits and whether it offers a rollback, each with its source.
-pub(crate) fn platform(name: &str, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write_platform_explanation(name: &str, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
     let name = name.to_ascii_lowercase();
     writeln!(out, "{}\n", theme.paint(&name, Paint::Strong))?;
@@ -139,7 +139,7 @@ pub fn platform_limit(row: &LimitRow) -> String {
 }
 
 /// Writes the format of a policy file.
-pub(crate) fn policy_file(style: &Style, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write_policy_file_explanation(style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
     writeln!(out, "{}\n", theme.paint("policy-file", Paint::Strong))?;
     let what = "A custom policy, in YAML or JSON. Give the file with --policy-file FILE. It applies together with \
@@ -240,7 +240,7 @@ pub(crate) fn rule(
     for (label, text) in [
         ("checks", rule.what),
         ("why", rule.why),
-        ("limit", sentences::allowed(rule).as_str()),
+        ("limit", sentences::allowed_skew_text(rule).as_str()),
         ("fix", rule.remedy),
     ] {
         write_labelled_line(theme, label, text, out)?;
@@ -254,7 +254,7 @@ pub(crate) fn rule(
 }
 
 /// Writes one kind of risk, with what it finds in a cluster if there is a judgement.
-pub(crate) fn risk(
+pub(crate) fn write_risk_explanation(
     check: &Check,
     judgement: Option<&Judgement>,
     style: &Style,
@@ -417,7 +417,7 @@ mod tests {
             rule.name,
             rule.what,
             rule.why,
-            &sentences::allowed(rule),
+            &sentences::allowed_skew_text(rule),
             rule.remedy,
             rule.source,
             "blocker",

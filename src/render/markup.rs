@@ -30,7 +30,7 @@ impl Span<'_> {
     }
 }
 
-pub(crate) fn spans(mut text: &str) -> Vec<Span<'_>> {
+pub(crate) fn parse_spans(mut text: &str) -> Vec<Span<'_>> {
     let mut spans = Vec::new();
     while let Some((at, (span, rest))) = (text.match_indices(['`', '*', '[']))
         .find_map(|(at, _)| Some((at, split_leading_markup(&text[at..])?)))
@@ -64,7 +64,7 @@ mod tests {
 
     #[test]
     fn only_whole_markup_outside_of_code_is_read() {
-        let plain = |text| spans(text).iter().map(Span::plain).collect::<String>();
+        let plain = |text| parse_spans(text).iter().map(Span::plain).collect::<String>();
         assert_eq!(
             plain("**Stop.** [0] [`a`](https://a.example)."),
             "Stop. [0] `a` (https://a.example)."

@@ -7,7 +7,7 @@ use std::fmt::Display;
 
 use super::{GroupBy, SortBy, Style, sentences};
 use crate::inventory::labels::COMPUTE_TYPE;
-use crate::inventory::selector::{Member, unpooled_name};
+use crate::inventory::selector::{Member, choose_name_for_no_pool};
 use crate::inventory::version::{Minor, Version};
 use crate::lists::grouped;
 use crate::report::good_until::GoodUntil;
@@ -21,7 +21,7 @@ pub(crate) struct Shown<'a> {
     /// The number of nodes in the report.
     pub(crate) total: usize,
     /// The name of the nodes without a pool.
-    pub(crate) unpooled: &'static str,
+    pub(crate) no_pool_label: &'static str,
     /// The pools to which path, plan and findings are limited; `None` if everything is shown.
     scope: Option<Scope<'a>>,
 }
@@ -52,12 +52,12 @@ impl<'a> Shown<'a> {
     }
 
     fn select_and_sort(report: &'a Report, style: &Style, until: &GoodUntil) -> Self {
-        let unpooled = unpooled(&report.nodes);
+        let no_pool_label = no_pool_label(&report.nodes);
         let mut rows: Vec<&NodeRow> = report
             .nodes
             .iter()
             .filter(|row| {
-                let pool = row.pool.as_deref().unwrap_or(unpooled);
+                let pool = row.pool.as_deref().unwrap_or(no_pool_label);
                 let selector = style.selector.as_ref();
                 selector.is_none_or(|selector| selector.matches(&row.labels, Some(pool)))
             })
@@ -79,8 +79,12 @@ impl<'a> Shown<'a> {
             total: report.nodes.len(),
             scope: (rows.len() < report.nodes.len()).then(|| scope_of_rows(report, &rows)),
             // In a pipe, programs may read the headings.
-            groups: group_with_headings(rows, style.group_by, style.width.map_or("no pool", |_| unpooled)),
-            unpooled,
+            groups: group_with_headings(
+                rows,
+                style.group_by,
+                style.width.map_or("no pool", |_| no_pool_label),
+            ),
+            no_pool_label,
         }
     }
 
@@ -115,7 +119,7 @@ impl<'a> Shown<'a> {
         (self.count < self.total).then(|| {
             format!(
                 "{} of {} shown",
-                sentences::thousands(self.count),
+                sentences::with_thousands_separators(self.count),
                 sentences::count(self.total, "node")
             )
         })
@@ -131,7 +135,11 @@ fn scope_of_rows<'a>(report: &'a Report, rows: &[&'a NodeRow]) -> Scope<'a> {
     Scope { pools, nodes }
 }
 
-fn group_with_headings<'a>(rows: Vec<&'a NodeRow>, by: Option<GroupBy>, unpooled: &str) -> Vec<Group<'a>> {
+fn group_with_headings<'a>(
+    rows: Vec<&'a NodeRow>,
+    by: Option<GroupBy>,
+    no_pool_label: &str,
+) -> Vec<Group<'a>> {
     let Some(by) = by else {
         return vec![Group { heading: None, rows }];
     };
@@ -155,7 +163,7 @@ fn group_with_headings<'a>(rows: Vec<&'a NodeRow>, by: Option<GroupBy>, unpooled
                 (GroupBy::Pool, Some(pool)) => format!("pool {pool}"),
                 (GroupBy::Zone, Some(zone)) => format!("zone {zone}"),
                 (GroupBy::Version, Some(minor)) => format!("kubelet {minor}"),
-                (GroupBy::Pool, None) => unpooled.to_owned(),
+                (GroupBy::Pool, None) => no_pool_label.to_owned(),
                 (GroupBy::Zone, None) => "no zone".to_owned(),
                 (GroupBy::Version, None) => "kubelet unknown".to_owned(),
             };
@@ -168,8 +176,8 @@ fn group_with_headings<'a>(rows: Vec<&'a NodeRow>, by: Option<GroupBy>, unpooled
 }
 
 /// The pool name that people see for the nodes without a pool.
-pub(crate) fn unpooled(rows: &[NodeRow]) -> &'static str {
-    unpooled_name(rows.iter().map(|row| {
+pub(crate) fn no_pool_label(rows: &[NodeRow]) -> &'static str {
+    choose_name_for_no_pool(rows.iter().map(|row| {
         let is_marked = |(key, value): &(String, String)| key == COMPUTE_TYPE && value == "fargate";
         Member {
             pool: row.pool.as_deref(),
@@ -219,7 +227,7 @@ pub(crate) fn kube_proxy(row: &NodeRow) -> Cow<'_, str> {
 }
 
 /// How many minor versions the kubelet and kube-proxy of a node are apart, or `-`.
-pub(crate) fn pair_distance(row: &NodeRow) -> String {
+pub(crate) fn kubelet_to_proxy_distance_text(row: &NodeRow) -> String {
     row.pair_distance
         .map_or_else(|| "-".to_owned(), |distance| distance.to_string())
 }
@@ -248,7 +256,7 @@ pub(crate) fn good_until_field(row: &NodeRow) -> String {
 }
 
 /// How many minor versions the kubelet and kube-proxy are behind: `3/4`, `1/-`, `?/2`. `None` if the node is not judged.
-pub(crate) fn distances(cell: &Cell) -> Option<String> {
+pub(crate) fn minors_behind_text(cell: &Cell) -> Option<String> {
     if cell.state == CellState::NotJudged {
         return None;
     }
@@ -261,7 +269,7 @@ pub(crate) fn distances(cell: &Cell) -> Option<String> {
     Some(format!("{kubelet}/{kube_proxy}"))
 }
 
-pub(crate) const fn sign(state: CellState) -> &'static str {
+pub(crate) const fn sign_of_state(state: CellState) -> &'static str {
     match state {
         CellState::Ok => "✓",
         CellState::AtLimit => "!",
@@ -285,7 +293,9 @@ pub(crate) const fn state_word(state: CellState) -> &'static str {
 }
 
 /// The states that occur in these rows, best first, for a legend.
-pub(crate) fn states<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> impl Iterator<Item = CellState> {
+pub(crate) fn distinct_cell_states<'a>(
+    rows: impl Iterator<Item = &'a NodeRow>,
+) -> impl Iterator<Item = CellState> {
     let cells = rows.flat_map(|row| std::iter::once(&row.now).chain(row.hops.iter()));
     let mut states = BTreeSet::new();
     states.extend(cells.map(|cell| cell.state));
@@ -313,7 +323,7 @@ pub(crate) fn distances_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> O
         Half::Absent => format!("kubelet {}, no kube-proxy seen", behind(kubelet)),
         Half::Unread => format!("kubelet {}, kube-proxy unknown", behind(kubelet)),
     };
-    Some(format!("{}: {meaning}", distances(cell)?))
+    Some(format!("{}: {meaning}", minors_behind_text(cell)?))
 }
 
 /// The legend for control plane nodes whose kubelet is upgraded with the control plane, and so never falls behind.
@@ -341,7 +351,7 @@ pub(crate) fn now_heading(report: &Report) -> String {
 }
 
 /// A version without the vendor's suffix: `1.31.6` for `1.31.6-eks-1a2b3c`.
-pub(crate) fn release(version: &str) -> &str {
+pub(crate) fn version_without_vendor_suffix(version: &str) -> &str {
     if version.starts_with(|c: char| c.is_ascii_digit()) {
         let end = version.find(|c: char| !c.is_ascii_digit() && c != '.');
         version[..end.unwrap_or(version.len())].trim_end_matches('.')

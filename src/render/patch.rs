@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::sentences::thousands;
+use super::sentences::with_thousands_separators;
 use crate::inventory::release::{Order, Release};
 use crate::plan::rest::Rest;
 use crate::report::{Judgement, NodeRow, PoolRow};
@@ -69,7 +69,7 @@ impl<'a> Patch<'a> {
             }
             0 => "done".to_owned(),
             _ if below == judged.len() => "below".to_owned(),
-            _ => format!("{} below", thousands(below)),
+            _ => format!("{} below", with_thousands_separators(below)),
         };
         (text, below > 0)
     }

@@ -156,7 +156,7 @@ impl TerminalStyle {
 
     pub(crate) const fn mark(self, state: CellState) -> &'static str {
         if self.utf8 {
-            node_rows::sign(state)
+            node_rows::sign_of_state(state)
         } else {
             node_rows::state_word(state)
         }

@@ -6,7 +6,9 @@ use super::sentences::health::{
     LEFT_AND_LEAVING, START_CONTROLLER, container_trouble, describe_node_command, log_command,
     missing_components,
 };
-use super::sentences::{count, gap_reason, list, names, reason_asking_for_json_version, risk, thousands};
+use super::sentences::{
+    count, gap_reason, list, names, reason_asking_for_json_version, risk, with_thousands_separators,
+};
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{GapReason, Grant};
@@ -59,7 +61,7 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
         0 => format!("no {noun} matches"),
         all => format!(
             "{} of {} {} {}{beyond}",
-            thousands(counted.count()),
+            with_thousands_separators(counted.count()),
             count(all, noun),
             if all == 1 { "runs" } else { "run" },
             condition.goal
@@ -85,7 +87,7 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
         ),
     ];
     let others = others.into_iter().filter(|(number, _)| *number > 0);
-    parts.extend(others.map(|(number, state)| format!("{} {state}", thousands(number))));
+    parts.extend(others.map(|(number, state)| format!("{} {state}", with_thousands_separators(number))));
     parts.extend(
         (!progress.leaving.is_empty()).then(|| format!("leaving: {}", names(&progress.leaving, NAMED))),
     );
@@ -131,7 +133,7 @@ fn advice_without_pods(progress: &Progress) -> String {
 /// Names what is still pending: `waiting for gpu-2 (cordoned)`. A few objects are all named. Among many, the cordoned
 /// nodes are named, because a stuck drain is on one of them, or else the first object. `None` if nothing is pending,
 /// and for a single node, which the title names.
-pub(crate) fn awaited(progress: &Progress, inventory: &Inventory) -> Option<String> {
+pub(crate) fn waiting_for_text(progress: &Progress, inventory: &Inventory) -> Option<String> {
     let is_about_nodes = progress.condition.is_about_nodes();
     if is_about_nodes && progress.condition.is_about_one_node() {
         return None;
@@ -188,7 +190,7 @@ fn condition_title(condition: &Condition) -> String {
 }
 
 /// Why a condition does not hold at the end, with the first objects by name.
-pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String {
+pub(crate) fn why_condition_is_unmet(progress: &Progress, inventory: &Inventory) -> String {
     let pending = progress.pending().map(|it| {
         let name = &it.name;
         if let (Some(down), State::Reached | State::Unread(_) | State::Missing | State::Stopped(_)) =
@@ -248,9 +250,13 @@ fn needed_permission(grant: &Grant) -> String {
 }
 
 /// Why `--fail-on-newer` ends the wait, and what to do; empty if no awaited kubelet is too new.
-pub(crate) fn too_new(all: &[Progress], inventory: &Inventory, source: &Source) -> Vec<String> {
+pub(crate) fn too_new_kubelet_messages(
+    all: &[Progress],
+    inventory: &Inventory,
+    source: &Source,
+) -> Vec<String> {
     let causes = all.iter().filter_map(|progress| {
-        let nodes = progress.too_new(inventory).map(|node| {
+        let nodes = progress.awaited_nodes_newer_than_goal(inventory).map(|node| {
             let version = node.kubelet.raw.as_deref().unwrap_or_default();
             format!("{} runs kubelet {version}", node.name)
         });
@@ -270,19 +276,24 @@ pub(crate) fn too_new(all: &[Progress], inventory: &Inventory, source: &Source) 
     lines
 }
 
-fn not_running_text(it: &Match, down: &Down) -> String {
+fn not_running_text(matched: &Match, down: &Down) -> String {
     match down {
-        Down::Node(node) if *node == it.name => format!("{node} is not Ready"),
-        Down::Node(node) => format!("{} is on {node}, which is NotReady", it.name),
+        Down::Node(node) if *node == matched.name => format!("{node} is not Ready"),
+        Down::Node(node) => format!("{} is on {node}, which is NotReady", matched.name),
         Down::Container(container) => format!("{} {}", container.pod, container_trouble(container)),
         Down::Controller(name) => format!("controller {name} does not run"),
-        Down::Missing(node, own) if *node == it.name => format!("{} on {node}", missing_components(own)),
-        Down::Missing(node, _) => format!("{} is missing on {node}", it.name),
+        Down::Missing(node, own) if *node == matched.name => format!("{} on {node}", missing_components(own)),
+        Down::Missing(node, _) => format!("{} is missing on {node}", matched.name),
     }
 }
 
 /// The alarms for problems that waiting will probably not fix, each with what to look at.
-pub(crate) fn stuck(progress: &Progress, wait: &Wait, inventory: &Inventory, flags: &str) -> Vec<Alarm> {
+pub(crate) fn alarms_for_lasting_problems(
+    progress: &Progress,
+    wait: &Wait,
+    inventory: &Inventory,
+    flags: &str,
+) -> Vec<Alarm> {
     let condition = &progress.condition;
     let is_unmatched = progress.matches.is_empty() && progress.leaving.is_empty() && progress.doubt.is_none();
     let unmatched = is_unmatched.then(|| Alarm {

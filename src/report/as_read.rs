@@ -32,7 +32,7 @@ impl AsRead {
     }
 
     /// How many nodes block the target in the real cluster, and how many in this report. `None` if the targets differ.
-    pub(crate) fn blocking(&self, hypothetical: &Report) -> Option<(usize, usize)> {
+    pub(crate) fn blocker_counts_real_and_assumed(&self, hypothetical: &Report) -> Option<(usize, usize)> {
         let blocking = hypothetical
             .findings
             .iter()

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use foldhash::HashMap;
 
 use super::controllers::with_controllers;
-use super::good_until::rounded_down;
-use super::rows::{rows, stray_proxy_row};
+use super::good_until::with_good_until_rounded_down;
+use super::rows::{sorted_node_rows, stray_proxy_row};
 use super::{
     ControlPlane, Expects, FindingRow, InstanceRow, OutToday, PolicyInForce, ReadVersion, Report, Severity,
     Source,
@@ -62,7 +62,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
     let kind = assessment.target.as_ref().map(|it| it.kind);
     let is_ahead = matches!(kind, Some(TargetKind::Hop(_) | TargetKind::Rollback(_)));
     let is_left = |node: &str| !is_ahead && (parts.is_left)(node);
-    rounded_down(Report {
+    with_good_until_rounded_down(Report {
         source: parts.source,
         policy: PolicyInForce {
             name: parts.policy.name.clone(),
@@ -81,7 +81,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         kubectl: inventory.kubectl.as_ref().map(read_version),
         columns: assessment.columns,
         stray_kube_proxies: inventory.stray_proxies.iter().map(stray_proxy_row).collect(),
-        nodes: rows(inventory, &assessment.rows, &findings, &assessment.gaps, is_left),
+        nodes: sorted_node_rows(inventory, &assessment.rows, &findings, &assessment.gaps, is_left),
         path: parts.path,
         plan: parts.plan,
         no_plan: parts.no_plan,
@@ -101,14 +101,14 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
 fn finding_rows(
     inventory: &Inventory,
     findings: Vec<Finding>,
-    mending: Vec<Vec<usize>>,
+    resolving_steps: Vec<Vec<usize>>,
     fails_gate: impl Fn(&Finding) -> bool,
 ) -> Vec<FindingRow> {
     let pools: HashMap<_, _> = inventory.nodes.iter().map(|it| (&it.name, &it.pool)).collect();
     let row = |(finding, steps): (Finding, Vec<usize>)| {
         let nodes = finding.evidence.nodes();
         let of_nodes: BTreeSet<&str> = nodes.iter().filter_map(|it| pools.get(it)?.as_deref()).collect();
-        let (limit, upstream_limit) = limits(&finding.evidence);
+        let (limit, upstream_limit) = allowed_and_upstream_skew(&finding.evidence);
         FindingRow {
             rule: finding.rule,
             key: finding.key().into_owned(),
@@ -124,11 +124,11 @@ fn finding_rows(
             evidence: finding.evidence,
         }
     };
-    findings.into_iter().zip(mending).map(row).collect()
+    findings.into_iter().zip(resolving_steps).map(row).collect()
 }
 
 /// The number of minors that the broken limit allows, and the number that upstream allows.
-pub(super) fn limits(evidence: &Evidence) -> (Option<u16>, Option<u16>) {
+pub(super) fn allowed_and_upstream_skew(evidence: &Evidence) -> (Option<u16>, Option<u16>) {
     match evidence.limit() {
         Some(Limit::Minors {
             allowed, upstream, ..

@@ -32,7 +32,7 @@ fn rounding_to_offered_minor(report: &Report) -> impl Fn(Minor) -> Minor + use<>
 }
 
 /// Lowers the `good_until` of each row to a minor that the platform has.
-pub(super) fn rounded_down(mut report: Report) -> Report {
+pub(super) fn with_good_until_rounded_down(mut report: Report) -> Report {
     let offered = rounding_to_offered_minor(&report);
     for row in &mut report.nodes {
         row.good_until = row.good_until.map(&offered);
@@ -97,9 +97,12 @@ impl GoodUntil {
         nodes.chain(held.map(Until::Minor)).min()
     }
 
-    /// The newest control plane minor that a pool supports. `own`, the minor in its row, applies unless this has an entry
+    /// The newest control plane minor that a pool supports. `minor_in_row` applies unless this has an entry
     /// for the pool.
-    pub(crate) fn of_pool(&self, pool: &PoolRow, own: Minor) -> Until {
-        self.pools.get(&pool.name).copied().unwrap_or(Until::Minor(own))
+    pub(crate) fn of_pool(&self, pool: &PoolRow, minor_in_row: Minor) -> Until {
+        self.pools
+            .get(&pool.name)
+            .copied()
+            .unwrap_or(Until::Minor(minor_in_row))
     }
 }

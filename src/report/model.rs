@@ -146,8 +146,8 @@ impl Report {
     }
 
     /// The platform whose procedure the operator follows.
-    pub(crate) fn advised(&self) -> &'static Spec {
-        self.product.advised(self.platform.as_ref())
+    pub(crate) fn platform_for_advice(&self) -> &'static Spec {
+        self.product.platform_for_advice(self.platform.as_ref())
     }
 }
 
@@ -172,7 +172,7 @@ impl Source {
     /// A live cluster that was read with these connection flags.
     #[doc(hidden)]
     pub fn connected_with(connection: RunFlags) -> Self {
-        let kubectl_flags = connection.in_hint(Use::Kubectl).to_string();
+        let kubectl_flags = connection.shell_text_for_hint(Use::Kubectl).to_string();
         Self {
             kubectl_flags,
             connection,
@@ -309,9 +309,9 @@ pub struct ProxyRow {
 
 impl ProxyRow {
     /// The minor and the version by which a finding judges this kube-proxy. A pod that is only starting counts if
-    /// `is_ahead`: in a finding about a later minor.
-    pub(crate) fn judged(&self, is_ahead: bool) -> Option<(Minor, &str)> {
-        let starting = self.starting.as_ref().filter(|_| is_ahead);
+    /// `is_for_later_minor`: in a finding about a later minor.
+    pub(crate) fn judged_minor_and_version(&self, is_for_later_minor: bool) -> Option<(Minor, &str)> {
+        let starting = self.starting.as_ref().filter(|_| is_for_later_minor);
         (self.minor.zip(self.version.as_deref())).or(starting.map(|it| (it.minor(), it.raw())))
     }
 }

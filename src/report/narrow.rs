@@ -4,7 +4,7 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::assemble::limits;
+use super::assemble::allowed_and_upstream_skew;
 use super::{FindingRow, InstanceRow, NodeRow};
 use crate::inventory::component::Component;
 use crate::policy::evidence::MustGoFirst;
@@ -114,7 +114,7 @@ impl FindingRow {
     }
 
     fn with_evidence(&self, evidence: Evidence, nodes: Vec<String>, pools: Vec<String>) -> Self {
-        let (limit, upstream_limit) = limits(&evidence);
+        let (limit, upstream_limit) = allowed_and_upstream_skew(&evidence);
         Self {
             versions: evidence.versions(),
             limit,
@@ -130,10 +130,10 @@ impl FindingRow {
     }
 }
 
-/// The groups with only the subjects that pass `is_such`. A group without any is left out.
-fn groups_with_subjects(groups: &[Group], is_such: impl Fn(&Subject) -> bool) -> Vec<Group> {
+/// The groups with only the subjects that pass `keeps_subject`. A group without any is left out.
+fn groups_with_subjects(groups: &[Group], keeps_subject: impl Fn(&Subject) -> bool) -> Vec<Group> {
     let groups = groups.iter().cloned().filter_map(|mut group| {
-        group.subjects.retain(&is_such);
+        group.subjects.retain(&keeps_subject);
         group.count = group.subjects.len();
         (group.count > 0).then_some(group)
     });
@@ -224,7 +224,7 @@ impl NodeSubset<'_> {
             let proxies = row
                 .kube_proxy
                 .iter()
-                .filter_map(|proxy| Some(proxy.judged(self.is_ahead)?.0));
+                .filter_map(|proxy| Some(proxy.judged_minor_and_version(self.is_ahead)?.0));
             for minor in proxies.chain(row.kubelet.minor).collect::<BTreeSet<_>>() {
                 by_minor.entry(minor).or_default().push(row);
             }
@@ -233,7 +233,7 @@ impl NodeSubset<'_> {
             let group = &groups[groups.binary_search_by_key(&minor, |group| group.minor).ok()?];
             members.retain(|row| group_contains_node(group, row));
             let proxies = members.iter().flat_map(|row| &row.kube_proxy);
-            let proxies = proxies.filter_map(|proxy| proxy.judged(self.is_ahead));
+            let proxies = proxies.filter_map(|proxy| proxy.judged_minor_and_version(self.is_ahead));
             let mut subjects: Vec<Subject> = members
                 .iter()
                 .map(|row| Subject::Node(row.name.clone()))
@@ -253,14 +253,16 @@ impl NodeSubset<'_> {
         own.collect()
     }
 
-    /// How many instances of the component are judged on these nodes. A manager counts among all of the `whole` cluster.
-    fn count_judged(&self, component: Component, whole: usize) -> usize {
+    /// How many instances of the component are judged on these nodes. For a manager, that is `count_in_cluster`.
+    fn count_judged(&self, component: Component, count_in_cluster: usize) -> usize {
         let judged = self.all.iter().filter(|row| row.is_judged());
         match component {
-            _ if component.is_manager() => whole,
+            _ if component.is_manager() => count_in_cluster,
             Component::KubeProxy => {
                 let proxies = judged.flat_map(|row| &row.kube_proxy);
-                proxies.filter_map(|proxy| proxy.judged(self.is_ahead)).count()
+                proxies
+                    .filter_map(|proxy| proxy.judged_minor_and_version(self.is_ahead))
+                    .count()
             }
             _ => judged.filter(|row| row.kubelet.minor.is_some()).count(),
         }
@@ -292,7 +294,9 @@ fn versions_reported_by(component: Component, members: &[&NodeRow], versions: &[
     let reported: BTreeSet<&str> = match component {
         Component::KubeProxy => {
             let proxies = members.iter().flat_map(|row| &row.kube_proxy);
-            proxies.filter_map(|proxy| Some(proxy.judged(true)?.1)).collect()
+            proxies
+                .filter_map(|proxy| Some(proxy.judged_minor_and_version(true)?.1))
+                .collect()
         }
         _ => members
             .iter()

@@ -12,7 +12,7 @@ use crate::lists::grouped;
 use crate::policy::assessment::{AssessedNode, CellState};
 
 /// The rows for a report: worst first, then by pool (those without one last), then by name.
-pub(super) fn rows(
+pub(super) fn sorted_node_rows(
     mut inventory: Inventory,
     assessed: &[AssessedNode],
     findings: &[FindingRow],
@@ -42,7 +42,7 @@ pub(super) fn rows(
         nodes.sort_by_key(|&(at, _)| &inventory.nodes[at].name);
     }
     let order: Vec<(usize, bool)> = kinds.into_iter().flat_map(|(_, nodes)| nodes).collect();
-    let lacks_pods = inventory.leaves_out(Resource::Pods);
+    let lacks_pods = inventory.may_have_unread(Resource::Pods);
     let rows = order.into_iter().map(|(at, is_named)| {
         let node = std::mem::take(&mut inventory.nodes[at]);
         node_row(node, &assessed[at], is_named, lacks_pods)
@@ -54,7 +54,7 @@ fn cell_states(row: &AssessedNode) -> impl Iterator<Item = CellState> {
     std::iter::once(row.now.state).chain(row.hops.iter().map(|cell| cell.state))
 }
 
-fn node_row(node: Node, judgement: &AssessedNode, is_named: bool, lacks_pods: bool) -> NodeRow {
+fn node_row(node: Node, judgement: &AssessedNode, is_named_as_problem: bool, lacks_pods: bool) -> NodeRow {
     let half_unread = node.kubelet.version.is_none()
         || node.proxies.iter().any(|proxy| proxy.version.is_none())
         || lacks_pods && node.proxies.is_empty() && !node.fargate;
@@ -85,7 +85,7 @@ fn node_row(node: Node, judgement: &AssessedNode, is_named: bool, lacks_pods: bo
         pair_distance: judgement.pair_distance,
         good_until: judgement.good_until,
         is_out_today: judgement.is_out_today,
-        is_problem: is_named || cell_states(judgement).any(is_bad),
+        is_problem: is_named_as_problem || cell_states(judgement).any(is_bad),
         half_unread,
         now: judgement.now.clone(),
         hops: judgement.hops.clone(),

@@ -28,7 +28,7 @@ pub(super) static CHECK: Check = Check {
             .chain(installers)
             .collect()
     },
-    find,
+    find: find_cgroup_v1_nodes,
 };
 
 /// The last minor whose kubelet starts on cgroup v1 by default.
@@ -68,7 +68,7 @@ const V2_FROM: [(System, (u16, Option<u16>), Source); 6] = [
 /// The oldest kernel on which runc supports cgroup v2.
 const V2_KERNEL: Release = Release::new(4, 15);
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_cgroup_v1_nodes(context: &Context<'_>, found: &mut Found) {
     if platforms::picks_image(context.inventory) {
         return;
     }

@@ -15,7 +15,7 @@ pub(super) static CHECK: Check = Check {
     remedy: "Run the cluster-autoscaler of the control plane's minor version, and upgrade it after each control plane \
              upgrade.",
     sources: || vec![SOURCE],
-    find,
+    find: find_cluster_autoscaler_risks,
 };
 
 const SOURCE: Source = Source {
@@ -26,7 +26,7 @@ const SOURCE: Source = Source {
 /// The last cluster-autoscaler that kOps gives an older cluster: <https://github.com/kubernetes/kops/pull/19008>
 const LAST_FOR_OLDER: Minor = Minor::new(34);
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_cluster_autoscaler_risks(context: &Context<'_>, found: &mut Found) {
     let today = Apiservers::of(context.inventory);
     let is_too_new = |minor: Minor, server: Minor| {
         if context.platform.name == kops::SPEC.name {

@@ -17,7 +17,7 @@ pub(super) static CHECK: Check = Check {
           disappears.",
     remedy: "Repair the node or the component before the next step.",
     sources: || vec![SOURCE, CONTROLLERS],
-    find,
+    find: find_not_ready_control_plane,
 };
 
 const SOURCE: Source = Source {
@@ -30,7 +30,7 @@ const CONTROLLERS: Source = Source {
     date: "2026-12-28",
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_not_ready_control_plane(context: &Context<'_>, found: &mut Found) {
     let (inventory, runs) = (context.inventory, &context.runs);
     let is_dead_server = |node: &Node| node.is_server() && Down::of(node).is_some();
     let controllers = context.inventory.extras.controllers.iter();

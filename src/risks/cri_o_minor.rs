@@ -11,7 +11,7 @@ pub(super) static CHECK: Check = Check {
           so the difference grows with each node upgrade.",
     remedy: REMEDY,
     sources: || vec![SOURCE],
-    find,
+    find: find_cri_o_minor_mismatches,
 };
 
 /// The remedy for a CRI-O of another minor. A block of commands can stop after it has upgraded CRI-O and before the
@@ -25,7 +25,7 @@ const SOURCE: Source = Source {
     date: "2026-12-26",
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_cri_o_minor_mismatches(context: &Context<'_>, found: &mut Found) {
     if platforms::picks_image(context.inventory) {
         return;
     }

@@ -30,7 +30,7 @@ pub(super) static CHECK: Check = Check {
             .chain(held)
             .collect()
     },
-    find,
+    find: find_budgets_blocking_drains,
 };
 
 const SOURCE: Source = Source {
@@ -63,7 +63,7 @@ struct Drain<'a> {
 
 type Drains<'a> = Vec<Drain<'a>>;
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_budgets_blocking_drains(context: &Context<'_>, found: &mut Found) {
     let held = context.platform.blocked_drain_hint.map(|it| it.text);
     // The platform's handling of a blocked drain applies only to nodes that it drains: not to Karpenter's, or to
     // self-managed ones.

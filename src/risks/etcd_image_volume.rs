@@ -16,7 +16,7 @@ pub(super) static CHECK: Check = Check {
           that field below 2.1, accept the risk with a waiver.",
     remedy: "First give the instance groups of the control plane an image with containerd 2.1 or newer.",
     sources: || SOURCES.to_vec(),
-    find,
+    find: find_etcd_image_volume_risks,
 };
 
 /// The last minor for which no kOps uses an image volume.
@@ -38,7 +38,7 @@ const SOURCES: [Source; 3] = [
     },
 ];
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_etcd_image_volume_risks(context: &Context<'_>, found: &mut Found) {
     if context.platform.name != kops::SPEC.name {
         return;
     }

@@ -188,11 +188,11 @@ fn steps_taking_etcd_hosts_to(context: &Context<'_>, minor: Minor) -> Option<Vec
     steps.reduce(|one, other| [one, other].concat())
 }
 
-/// Whether the release `own` is older than the one with the etcd patch that must run first.
-fn lacks_etcd_fix(etcd: &EmbeddedEtcd, own: Release) -> bool {
+/// Whether the release `running` is older than the one with the etcd patch that must run first.
+fn lacks_etcd_fix(etcd: &EmbeddedEtcd, running: Release) -> bool {
     // From an older minor, the latest patch of the next one has the fix, unless it has the new etcd already.
     let is_on_the_way =
-        |it: &Release| it.minor == own.minor || it.minor > own.minor && etcd.backported.is_some();
+        |it: &Release| it.minor == running.minor || it.minor > running.minor && etcd.backported.is_some();
     let first = etcd.first.iter().copied().map(parse_release).find(is_on_the_way);
-    first.is_some_and(|first| own.is_below(first))
+    first.is_some_and(|first| running.is_below(first))
 }

@@ -16,7 +16,7 @@ pub(super) static CHECK: Check = Check {
     remedy: "Upgrade these agents as soon as all servers run 1.32, and do not restart them at their old version. Plan \
              that first, with --target 1.32 --finish-nodes. If a server runs a newer minor version, use that one instead.",
     sources: || vec![SOURCE],
-    find,
+    find: find_nodes_lacking_flannel_fix,
 };
 
 /// The first minor with the feature gate `AuthorizeNodeWithSelectors` on.
@@ -29,7 +29,7 @@ const SOURCE: Source = Source {
     date: "2027-01-03",
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_nodes_lacking_flannel_fix(context: &Context<'_>, found: &mut Found) {
     let (inventory, rest) = (context.inventory, context.rest);
     if rest.is_some_and(|it| it.is_rollback) || Spec::local(inventory).is_some() {
         return;
@@ -50,7 +50,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
             .find(|step| step.to >= FIRST_REFUSING_MINOR);
         // A pasted table has no steps, and a patch leaves those of the agents to the next runbook.
         cure.is_some_and(|cure| beyond.is_none_or(|it| cure.number < it.number))
-            || rest.is_some_and(|it| it.goal.minor() == servers && it.includes(&node.name))
+            || rest.is_some_and(|it| it.goal.minor() == servers && it.goal_includes_node(&node.name))
             || hop.is_some() && node.upgraders.own.follows == Follows::Always
     };
     for node in &inventory.nodes {

@@ -38,10 +38,10 @@ pub(super) static CHECK: Check = Check {
             .chain(hints.flatten().map(|it| it.source));
         sources.chain([kops::NOTES_OF_1_36, SUPPORT.source]).collect()
     },
-    find,
+    find: find_nodes_at_last_supported_minor,
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_nodes_at_last_supported_minor(context: &Context<'_>, found: &mut Found) {
     // Workers with Talos may have joined a control plane that Talos does not upgrade.
     let mut control_plane = context.non_virtual_nodes().filter(|node| node.has_apiserver);
     let talos_upgrades =

@@ -27,6 +27,6 @@ pub(crate) use cri_o_minor::REMEDY as CRI_O_REMEDY;
 pub(crate) use old_iptables_chains::REMEDY as OLD_CHAINS_REMEDY;
 pub use risk::Risk;
 pub(crate) use risk::{CgroupEvidence, Check, Context, Evidence, Mismatch, NoRoom, NotReady, Unplanned};
-pub(crate) use stage::{BEFORE_ADVICE, CHECKS, apply_waivers, check_named, find};
+pub(crate) use stage::{BEFORE_ADVICE, CHECKS, apply_waivers, check_named, find_risks};
 pub use unchecked::Unchecked;
 pub(crate) use unchecked::{Why, unchecked, unchecked_drains};

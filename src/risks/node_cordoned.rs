@@ -18,7 +18,7 @@ pub(super) static CHECK: Check = Check {
           does not finish. An interrupted drain leaves such a cordon behind.",
     remedy: "Uncordon these nodes, unless they were cordoned for another reason; in that case add a worker.",
     sources: || vec![SOURCE],
-    find,
+    find: find_cordoned_nodes,
 };
 
 const SOURCE: Source = Source {
@@ -26,7 +26,7 @@ const SOURCE: Source = Source {
     date: "2026-12-27",
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_cordoned_nodes(context: &Context<'_>, found: &mut Found) {
     let (inventory, pod_hosts) = (context.inventory, context.pod_hosts);
     let cordoned = || context.cordoned_workers().filter(|node| !node.is_leaving());
     if cordoned().next().is_none() {

@@ -17,7 +17,7 @@ pub(super) static CHECK: Check = Check {
     remedy: "Find the cause in its log or its events. Repair it first, unless the first step of the plan is the repair. \
              Do not wait for a later step: new nodes can get the same pod.",
     sources: || vec![SOURCE],
-    find,
+    find: find_kube_proxy_problems,
 };
 
 const SOURCE: Source = Source {
@@ -25,14 +25,17 @@ const SOURCE: Source = Source {
     date: "2026-12-27",
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_kube_proxy_problems(context: &Context<'_>, found: &mut Found) {
     let runs = &context.runs;
     for node in context
         .without_kube_proxy
         .iter()
         .filter_map(|name| context.inventory.node(name))
     {
-        if node.ready == Some(true) && node.must_run() && node.label(CILIUM_REPLACES_PROXY).is_none() {
+        if node.ready == Some(true)
+            && node.is_expected_to_run()
+            && node.label(CILIUM_REPLACES_PROXY).is_none()
+        {
             found.add(Evidence::NoKubeProxy, SOURCE, Some(node), None);
         }
     }

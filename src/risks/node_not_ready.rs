@@ -25,7 +25,7 @@ pub(super) static CHECK: Check = Check {
         let refusing = platforms::ALL.iter().filter_map(|spec| spec.needs_ready_nodes);
         [NODES, DAEMON_SETS].into_iter().chain(refusing).collect()
     },
-    find,
+    find: find_not_ready_nodes,
 };
 
 const NODES: Source = Source {
@@ -37,11 +37,12 @@ const DAEMON_SETS: Source = Source {
     date: "2026-12-26",
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_not_ready_nodes(context: &Context<'_>, found: &mut Found) {
     let mixed = LazyCell::new(|| daemon_sets_with_mixed_versions(context));
     let left = LazyCell::new(|| daemon_sets_short_of_goal(context));
     let is_due = |node: &Node| {
-        context.verifies || context.is_done && context.rest.is_some_and(|it| it.includes(&node.name))
+        context.verifies
+            || context.is_done && context.rest.is_some_and(|it| it.goal_includes_node(&node.name))
     };
     let is_all = context.non_virtual_nodes().all(Node::is_not_ready);
     for node in context
@@ -58,7 +59,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
             reasons.extend(
                 first.map(|(step, is_drained)| (NotReady::Upgraded { is_drained }, Some(step.number))),
             );
-        } else if node.must_run() {
+        } else if node.is_expected_to_run() {
             // The wait leaves out a host by its name. A provider's node may have another name on the day of the change.
             let wait = earlier().find(|step| moves_pool_of(step, node));
             reasons.extend(wait.map(|step| (NotReady::HoldsWait, Some(step.number))));
@@ -82,7 +83,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
             let is_own = |workload: &Workload| workload.is_one_of(&[name]);
             let update = earlier().find(|step| step.workloads.iter().any(is_own));
             let is_under_way = || match context.rest {
-                _ if node.must_run() => {
+                _ if node.is_expected_to_run() => {
                     context.inventory.details.is_terminating(&proxy.pod) || mixed.contains(name)
                 }
                 Some(rest) if rest.has_arrived => left.contains(name),
@@ -100,7 +101,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
                 NotReady::All,
                 context.steps_needing_healthy_control_plane().next(),
             )];
-        } else if reasons.is_empty() && node.must_run() && is_due(node) {
+        } else if reasons.is_empty() && node.is_expected_to_run() && is_due(node) {
             reasons.push((NotReady::AfterUpgrade, None));
         }
         for (reason, step) in reasons {
@@ -134,7 +135,7 @@ fn daemon_sets_short_of_goal<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
         .flat_map(|(_, nodes)| nodes);
     let nodes = names
         .filter_map(|name| context.inventory.node(name))
-        .filter(|node| node.must_run());
+        .filter(|node| node.is_expected_to_run());
     nodes
         .flat_map(|node| &node.proxies)
         .filter_map(daemon_set_name)
@@ -143,7 +144,11 @@ fn daemon_sets_short_of_goal<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
 
 /// The DaemonSets that have several versions on the nodes that must run.
 fn daemon_sets_with_mixed_versions<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
-    let nodes = context.inventory.nodes.iter().filter(|node| node.must_run());
+    let nodes = context
+        .inventory
+        .nodes
+        .iter()
+        .filter(|node| node.is_expected_to_run());
     let mut versions: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for proxy in nodes.flat_map(|node| &node.proxies) {
         if let Some(name) = daemon_set_name(proxy) {

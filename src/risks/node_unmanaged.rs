@@ -14,10 +14,10 @@ pub(super) static CHECK: Check = Check {
         let own = platforms::ALL.iter().filter_map(|spec| spec.foreign_node_hint);
         own.map(|it| it.source).collect()
     },
-    find,
+    find: find_unmanaged_nodes,
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_unmanaged_nodes(context: &Context<'_>, found: &mut Found) {
     let platform = context.platform;
     let Some(hint) = platform.foreign_node_hint else {
         return;

@@ -14,7 +14,7 @@ pub(super) static CHECK: Check = Check {
           the iptables mode and a Service with externalTrafficPolicy: Local; neither is checked.",
     remedy: REMEDY,
     sources: || vec![SOURCE],
-    find,
+    find: find_skipped_iptables_cleanups,
 };
 
 /// The remedy for old iptables chains. A reboot is only the second choice: its drain moves pods while other nodes still
@@ -33,7 +33,7 @@ const SOURCE: Source = Source {
     date: "2027-01-02",
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_skipped_iptables_cleanups(context: &Context<'_>, found: &mut Found) {
     let inventory = context.inventory;
     if Apiservers::of(inventory).is_none_or(|it| it.hi < FIRST_LEAVING_CHAINS) {
         return;

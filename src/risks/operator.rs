@@ -14,7 +14,7 @@ pub(super) static CHECK: Check = Check {
           does not finish while an operator is Degraded or not Available.",
     remedy: "Do what the operator's message says.",
     sources: || vec![SOURCE],
-    find,
+    find: find_operator_risks,
 };
 
 const SOURCE: Source = Source {
@@ -22,7 +22,7 @@ const SOURCE: Source = Source {
     date: "2026-12-26",
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find_operator_risks(context: &Context<'_>, found: &mut Found) {
     for operator in &context.inventory.details.operators {
         let steps: Vec<usize> = match operator.state {
             OperatorState::Unavailable | OperatorState::Degraded => {

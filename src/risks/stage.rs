@@ -34,7 +34,7 @@ pub(crate) fn check_named(key: &str) -> Option<&'static Check> {
 }
 
 /// The risks of a cluster and its plan, in the order of their first steps; those without a step come first.
-pub(crate) fn find(checks: &[&Check], context: &Context<'_>) -> Vec<Risk> {
+pub(crate) fn find_risks(checks: &[&Check], context: &Context<'_>) -> Vec<Risk> {
     let mut risks = Vec::new();
     for check in checks {
         let mut found = Found::default();
@@ -49,11 +49,11 @@ pub(crate) fn find(checks: &[&Check], context: &Context<'_>) -> Vec<Risk> {
 /// for each that has the key of a risk.
 pub(crate) fn apply_waivers(
     risks: &mut [Risk],
-    of_findings: &Acceptance,
+    acceptance_of_findings: &Acceptance,
     today: jiff::civil::Date,
     fails_on: impl Fn(&Risk) -> bool,
 ) -> Vec<Accepted> {
-    let mut waivers = of_findings.waivers.clone();
+    let mut waivers = acceptance_of_findings.waivers.clone();
     for accepted in waivers
         .iter_mut()
         .filter(|it| check_named(&it.waiver.key).is_some())
@@ -62,7 +62,7 @@ pub(crate) fn apply_waivers(
     }
     let mut matching = Matching::of(&mut waivers);
     for risk in risks {
-        let own = of_findings.index.candidates_for_risk(risk.key);
+        let own = acceptance_of_findings.index.candidates_for_risk(risk.key);
         let Coverage { is_whole, nodes } = matching.accepted_part(&own, &risk.nodes, &risk.budgets());
         let open = risk
             .nodes

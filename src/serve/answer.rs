@@ -30,7 +30,7 @@ const PIECE_SIZE: usize = 64 << 10;
 
 /// The HTTP status for a report: 200 if the gate passes, else 422. The verdict `unknown` passes only with
 /// `allow-incomplete`.
-pub(super) fn status_of(report: &Report) -> StatusCode {
+pub(super) fn http_status_for_report(report: &Report) -> StatusCode {
     let is_incomplete = report.verdict == Verdict::Unknown && !report.gate.allow_incomplete;
     if report.gate.passed && !is_incomplete {
         StatusCode::OK
@@ -40,7 +40,7 @@ pub(super) fn status_of(report: &Report) -> StatusCode {
 }
 
 /// The headers with verdict and exit code.
-pub(super) fn headers_of(report: &Report) -> HeaderMap {
+pub(super) fn http_headers_for_report(report: &Report) -> HeaderMap {
     HeaderMap::from_iter([
         (VERDICT, HeaderValue::from_static(report.verdict.name())),
         (EXIT_CODE, HeaderValue::from(u16::from(report.gate.exit_code))),

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::answer::Problem;
 use super::gate::{AnswerForm, Gate};
 use super::request;
-use super::unseen::with_unseen_controllers;
+use super::unseen::append_why_k0s_controllers_are_unseen;
 use crate::inventory::component::Component;
 use crate::render::sentences;
 use crate::report::{Evidence, Judgement, PathHop, Report, Verdict};
@@ -61,14 +61,14 @@ fn first_of_several_upgrades(report: &Report) -> Option<&PathHop> {
 
 /// Changes the verdict to blocked if the target needs more than one control plane upgrade. A report is ready if a plan
 /// leads to the target, but the caller of this endpoint gets no plan and would upgrade in one step.
-pub(super) fn refuse_skipped_minor(report: &mut Report) {
+pub(super) fn block_verdict_if_minor_is_skipped(report: &mut Report) {
     if first_of_several_upgrades(report).is_some() {
         report.verdict = Verdict::Blocked;
         (report.gate.passed, report.gate.exit_code) = (false, 2);
     }
 }
 
-fn reason_line(report: &Judgement) -> String {
+fn verdict_reason_line(report: &Judgement) -> String {
     let verdict = sentences::verdict_with_causes(report);
     let Some(PathHop { from, to, .. }) = first_of_several_upgrades(report) else {
         return verdict;
@@ -95,9 +95,9 @@ pub(super) fn response_body(report: &Judgement) -> Vec<u8> {
         version: &kubelet.version,
     });
     let answer = CheckAnswer {
-        allowed: super::answer::status_of(report).is_success(),
+        allowed: super::answer::http_status_for_report(report).is_success(),
         verdict: report.verdict.name(),
-        reason: with_unseen_controllers(&reason_line(report), report),
+        reason: append_why_k0s_controllers_are_unseen(&verdict_reason_line(report), report),
         lagging_kubelets: lagging.collect(),
         left_behind: left_behind.flat_map(Evidence::nodes).collect(),
         move_first: (report.path.last())
@@ -109,7 +109,10 @@ pub(super) fn response_body(report: &Judgement) -> Vec<u8> {
 }
 
 /// `POST /v1/kubernetes/check`.
-pub(super) async fn post(State(gate): State<Arc<Gate>>, request: Request) -> Result<Response, Problem> {
+pub(super) async fn handle_check_request(
+    State(gate): State<Arc<Gate>>,
+    request: Request,
+) -> Result<Response, Problem> {
     let mut pairs = request::query_pairs(request.uri().query())?;
     if let Some((name, _)) = pairs
         .iter()

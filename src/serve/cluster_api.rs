@@ -17,10 +17,10 @@ use axum::routing::post;
 use serde::Deserialize;
 use serde_json::json;
 
-use super::answer::{Problem, status_of};
+use super::answer::{Problem, http_status_for_report};
 use super::gate::{AnswerForm, Gate};
 use super::request;
-use super::unseen::with_unseen_controllers;
+use super::unseen::append_why_k0s_controllers_are_unseen;
 use crate::render::sentences;
 use crate::report::Judgement;
 
@@ -144,7 +144,7 @@ async fn judge_hook_request(gate: &Gate, hook: &'static str, request: Request) -
 }
 
 pub(super) fn response_body_for_report(hook: &str, report: &Judgement) -> Vec<u8> {
-    let retry = if status_of(report).is_success() {
+    let retry = if http_status_for_report(report).is_success() {
         0
     } else {
         RETRY_SECONDS
@@ -152,7 +152,7 @@ pub(super) fn response_body_for_report(hook: &str, report: &Judgement) -> Vec<u8
     hook_response_body(
         hook,
         "Success",
-        &with_unseen_controllers(&sentences::verdict_with_causes(report), report),
+        &append_why_k0s_controllers_are_unseen(&sentences::verdict_with_causes(report), report),
         retry,
     )
 }

@@ -12,7 +12,10 @@ use bytes::Bytes;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::timeout;
 
-use super::answer::{Problem, accepted_format, headers_of, media_type, response_with_deadline, status_of};
+use super::answer::{
+    Problem, accepted_format, http_headers_for_report, http_status_for_report, media_type,
+    response_with_deadline,
+};
 use super::inventories::{Inventories, Inventory};
 use super::options::ServeOptions;
 use super::probes::Metrics;
@@ -248,7 +251,7 @@ async fn wait_for_slot(turns: &Arc<Semaphore>) -> Result<OwnedSemaphorePermit, P
 fn judge_and_render(cluster: Snapshot, question: &Question, shape: AnswerForm) -> Result<Answer, Refusal> {
     let mut report = question.judge(cluster)?;
     if matches!(shape, AnswerForm::Check) {
-        check::refuse_skipped_minor(&mut report.report);
+        check::block_verdict_if_minor_is_skipped(&mut report.report);
     }
     let json = |bytes| (report.masker.mask_report(bytes), media_type(Format::Json));
     let (bytes, kind) = match shape {
@@ -256,17 +259,20 @@ fn judge_and_render(cluster: Snapshot, question: &Question, shape: AnswerForm) -
         AnswerForm::Check => json(check::response_body(&report)),
         AnswerForm::Hook(hook) => json(cluster_api::response_body_for_report(hook, &report)),
     };
-    let mut headers = headers_of(&report);
+    let mut headers = http_headers_for_report(&report);
     headers.insert(CONTENT_TYPE, HeaderValue::from_static(kind));
     Ok(Answer {
-        status: status_of(&report),
+        status: http_status_for_report(&report),
         headers,
         bytes: bytes.into(),
     })
 }
 
 /// `GET /v1/gate`.
-pub(super) async fn get(State(gate): State<Arc<Gate>>, request: Request) -> Result<Response, Problem> {
+pub(super) async fn handle_live_cluster_request(
+    State(gate): State<Arc<Gate>>,
+    request: Request,
+) -> Result<Response, Problem> {
     let asked = gate.parse_request(request::query_pairs(request.uri().query())?)?;
     let format = asked
         .question
@@ -277,7 +283,10 @@ pub(super) async fn get(State(gate): State<Arc<Gate>>, request: Request) -> Resu
 }
 
 /// `POST /v1/gate`.
-pub(super) async fn post(State(gate): State<Arc<Gate>>, request: Request) -> Result<Response, Problem> {
+pub(super) async fn handle_dump_request(
+    State(gate): State<Arc<Gate>>,
+    request: Request,
+) -> Result<Response, Problem> {
     let pairs = request::query_pairs(request.uri().query())?;
     if let Some((name, _)) = pairs
         .iter()

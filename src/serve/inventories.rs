@@ -18,7 +18,7 @@ use super::probes::Metrics;
 use super::question::{Program, Question, Refusal};
 use super::unseen::controller_list_failures;
 use crate::collect::update::Update;
-use crate::inventory::observed::{Meta, Observed, count_live_leases, lease_hosts};
+use crate::inventory::observed::{Meta, Observed, count_live_leases, lease_liveness_by_host};
 use crate::inventory::read_gap::ReadGap;
 use crate::judge::{Snapshot, Updates};
 
@@ -88,7 +88,7 @@ impl Inventories {
         question: &Question,
         context: Option<&str>,
         max_age: Duration,
-        within: Duration,
+        time_limit: Duration,
     ) -> Result<Inventory, Problem> {
         let slot = self.find_or_add_slot(question, context)?;
         let asked = Instant::now();
@@ -113,7 +113,7 @@ impl Inventories {
                     state.is_reading = true;
                 }
             }
-            if timeout_at((asked + within).into(), changed).await.is_err() {
+            if timeout_at((asked + time_limit).into(), changed).await.is_err() {
                 return Err(Problem::new(
                     StatusCode::SERVICE_UNAVAILABLE,
                     "the cluster is still being read and was not judged yet",
@@ -123,7 +123,12 @@ impl Inventories {
     }
 
     /// Starts to read the cluster on a new thread. The read continues even if the caller who started it has gone.
-    fn start_read(&self, slot: &Arc<Slot>, question: Question, is_watched: bool) -> Result<(), Problem> {
+    fn start_read(
+        &self,
+        slot: &Arc<Slot>,
+        question: Question,
+        is_already_watched: bool,
+    ) -> Result<(), Problem> {
         let permit = slot
             .is_custom
             .then(|| Arc::clone(&self.custom_reads).try_acquire_owned());
@@ -132,7 +137,7 @@ impl Inventories {
             .map_err(|_| Problem::new(StatusCode::TOO_MANY_REQUESTS, "too many reads are running"))?;
         let slot = Arc::clone(slot);
         std::thread::spawn(move || {
-            if slot.is_custom || is_watched {
+            if slot.is_custom || is_already_watched {
                 slot.read_once(&question, permit);
             } else {
                 slot.read_and_watch(&question);
@@ -145,7 +150,7 @@ impl Inventories {
         let mut slots = self.slots.lock().unwrap_or_else(PoisonError::into_inner);
         let found = slots
             .iter()
-            .position(|slot| slot.question.needs_same_data(question));
+            .position(|slot| slot.question.needs_same_cluster_data(question));
         let slot = match found.and_then(|index| slots.remove(index)) {
             Some(slot) => slot,
             None => Arc::new(Slot {
@@ -155,7 +160,7 @@ impl Inventories {
                 is_custom: !self
                     .program
                     .parse_question(&[], context)?
-                    .needs_same_data(question),
+                    .needs_same_cluster_data(question),
                 state: Mutex::new(State {
                     watched: None,
                     watch_number: 0,
@@ -301,7 +306,7 @@ fn has_same_objects(one: &Observed, other: &Observed) -> bool {
         |read: &Observed| Vec::from_iter(read.gaps.iter().filter_map(ReadGap::daemon_set).cloned());
     one.versions == other.versions
         && templates(one) == templates(other)
-        && lease_hosts(one.leases.items()) == lease_hosts(other.leases.items())
+        && lease_liveness_by_host(one.leases.items()) == lease_liveness_by_host(other.leases.items())
         && count_live_leases(one.leases.items()) == count_live_leases(other.leases.items())
         && nodes(one) == nodes(other)
         && pods(one) == pods(other)

@@ -191,10 +191,10 @@ impl Metrics {
         }
     }
 
-    pub(super) fn record_cluster_read(&self, is_read: bool) {
-        let result = if is_read { "success" } else { "failure" };
+    pub(super) fn record_cluster_read(&self, succeeded: bool) {
+        let result = if succeeded { "success" } else { "failure" };
         self.reads.get_or_create(&ResultLabel { result }).inc();
-        if is_read {
+        if succeeded {
             self.record_success_time();
         }
     }
@@ -205,10 +205,10 @@ impl Metrics {
     }
 
     /// Records whether a changed file could be used.
-    pub(super) fn record_reload(&self, file: &'static str, is_used: bool) {
+    pub(super) fn record_reload(&self, file: &'static str, succeeded: bool) {
         self.reload_failed
             .get_or_create(&FileLabel { file })
-            .set(i64::from(!is_used));
+            .set(i64::from(!succeeded));
     }
 
     /// Makes `/readyz` fail from now on.

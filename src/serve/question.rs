@@ -43,7 +43,7 @@ pub(crate) struct Question {
 
 impl Question {
     /// Whether two requests need the same data, so that one read is enough for both.
-    pub(crate) fn needs_same_data(&self, other: &Self) -> bool {
+    pub(crate) fn needs_same_cluster_data(&self, other: &Self) -> bool {
         // The context is the only connection flag that a request can set.
         let context = |question: &Self| match &question.reading.origin {
             Origin::Live { connect, .. } => connect.context.clone(),

@@ -32,7 +32,7 @@ pub(super) struct WatchedFiles {
 
 impl WatchedFiles {
     /// Reads and uses the files for the first time.
-    pub(super) fn start(
+    pub(super) fn read_and_apply(
         name: &'static str,
         files: Vec<PathBuf>,
         apply: impl Fn(&[Vec<u8>]) -> Result<(), String> + Send + 'static,

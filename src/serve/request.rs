@@ -55,7 +55,7 @@ pub(super) fn check_json_headers(headers: &HeaderMap, limit: u64) -> Result<(), 
     check_content_length(headers, limit)
 }
 
-fn check_content_type(headers: &HeaderMap, known: &[&str], hint: &str) -> Result<(), Problem> {
+fn check_content_type(headers: &HeaderMap, accepted_types: &[&str], hint: &str) -> Result<(), Problem> {
     let unsupported = |error: String| Problem::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, error).with_hint(hint);
     let text = |name| {
         headers
@@ -64,7 +64,9 @@ fn check_content_type(headers: &HeaderMap, known: &[&str], hint: &str) -> Result
     };
     let kind = text(CONTENT_TYPE).map(|kind| kind.split(';').next().unwrap_or_default().trim());
     if let Some(kind) = kind
-        && !known.iter().any(|known| known.eq_ignore_ascii_case(kind))
+        && !accepted_types
+            .iter()
+            .any(|accepted| accepted.eq_ignore_ascii_case(kind))
     {
         return Err(unsupported(format!(
             "a body of type \"{}\" is not read",

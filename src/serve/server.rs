@@ -68,7 +68,7 @@ pub(crate) fn serve(program: Program, options: ServeOptions) -> Result<(), Serve
 
 async fn run(program: Arc<Program>, options: ServeOptions) -> Result<(), ServeError> {
     let metrics = Arc::new(Metrics::new());
-    let Security { access, tls, watched } = load_security(&options)?;
+    let Security { access, tls, watched } = load_tls_and_access_control(&options)?;
     let listener = bind(options.listen).await?;
     let probes = Probes::bind(options.probes, Arc::clone(&metrics) as Arc<dyn Probed>)
         .await
@@ -119,7 +119,7 @@ struct Security {
     watched: Vec<WatchedFiles>,
 }
 
-fn load_security(options: &ServeOptions) -> Result<Security, ServeError> {
+fn load_tls_and_access_control(options: &ServeOptions) -> Result<Security, ServeError> {
     let tls = Arc::new(Tls::default());
     let access = Arc::new(match (&options.tokens, &options.client_ca) {
         (Some(_), _) => Access::Tokens(RwLock::default()),
@@ -129,7 +129,7 @@ fn load_security(options: &ServeOptions) -> Result<Security, ServeError> {
     let mut watched = Vec::new();
     if let Some(files) = &options.tls {
         let tls = Arc::clone(&tls);
-        watched.push(WatchedFiles::start(
+        watched.push(WatchedFiles::read_and_apply(
             "certificate",
             vec![files.certificate.clone(), files.key.clone()],
             move |contents| tls.set_certificate(&contents[0], &contents[1]),
@@ -137,14 +137,14 @@ fn load_security(options: &ServeOptions) -> Result<Security, ServeError> {
     }
     if let Some(file) = &options.client_ca {
         let (set, revoked) = (Arc::clone(&tls), Arc::clone(&tls));
-        let started = WatchedFiles::start("client CA", vec![file.clone()], move |contents| {
+        let started = WatchedFiles::read_and_apply("client CA", vec![file.clone()], move |contents| {
             set.set_client_authorities(&contents[0])
         });
         watched.push(started.map(|file| file.revoke_when_empty(move || revoked.revoke_client_authorities())));
     }
     if let Some(file) = &options.tokens {
         let (set, revoked) = (Arc::clone(&access), Arc::clone(&access));
-        let started = WatchedFiles::start("token file", vec![file.clone()], move |contents| {
+        let started = WatchedFiles::read_and_apply("token file", vec![file.clone()], move |contents| {
             set.set_tokens(&contents[0])
         });
         watched.push(started.map(|file| file.revoke_when_empty(move || revoked.revoke_tokens())));
@@ -175,8 +175,11 @@ fn routes(
         Arc::clone(metrics),
     ));
     Router::new()
-        .route("/v1/gate", get(gate::get).post(gate::post))
-        .route("/v1/kubernetes/check", post(check::post))
+        .route(
+            "/v1/gate",
+            get(gate::handle_live_cluster_request).post(gate::handle_dump_request),
+        )
+        .route("/v1/kubernetes/check", post(check::handle_check_request))
         .merge(cluster_api::routes())
         .fallback(async || {
             Problem::new(axum::http::StatusCode::NOT_FOUND, "no such path").with_hint("ask /v1/gate")

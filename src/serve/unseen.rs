@@ -7,7 +7,7 @@ use crate::report::Judgement;
 use crate::risks::{Unchecked, Why};
 
 /// A line of an answer or a status, followed by each reason why controllers of k0s were not seen.
-pub(crate) fn with_unseen_controllers(line: &str, report: &Judgement) -> String {
+pub(crate) fn append_why_k0s_controllers_are_unseen(line: &str, report: &Judgement) -> String {
     let unseen = report.unchecked().iter().filter(|it| it.hides_controllers());
     let reasons = unseen.map(|it| report.masker.mask(&sentences::risk::unchecked(it)));
     let parts: Vec<String> = std::iter::once(line.to_owned()).chain(reasons).collect();

@@ -1,5 +1,5 @@
 //! The full-screen view: the reports, the position of the user, and the surrounding program. All judgements are requested
-//! through [`App::request_reports`].
+//! through [`App::try_reload_reports`].
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -49,11 +49,11 @@ impl<H: Host> App<H> {
         let mut state = State::new(start);
         let mut reports = Reports::new(host.judging());
         reports
-            .get(request_with_what_ifs(&state, 0))?
+            .get(report_key_with_what_ifs(&state, 0))?
             .report
             .pin_relative_target(&mut state.target);
-        let base = reports.get(request_with_what_ifs(&state, 0))?;
-        let real = reports.get(request_for_real_cluster(&state))?;
+        let base = reports.get(report_key_with_what_ifs(&state, 0))?;
+        let real = reports.get(report_key_for_real_cluster(&state))?;
         let rows = Rows::new(&state, &base, &base);
         let mut app = Self {
             host,
@@ -79,7 +79,7 @@ impl<H: Host> App<H> {
 
     /// Marks the report as old until the first update arrives.
     #[cfg(feature = "live")]
-    pub(crate) fn connect(&mut self) {
+    pub(crate) fn mark_as_connecting(&mut self) {
         self.update(Update::Stale(CONNECTING.to_owned()));
     }
 
@@ -89,22 +89,22 @@ impl<H: Host> App<H> {
     }
 
     /// The report to export: on today's cluster, or on the one that is shown.
-    pub(super) fn report_to_export(&mut self, is_imagined: bool) -> Result<Arc<Tables>, String> {
-        self.reports.get(if is_imagined {
-            request_with_what_ifs(&self.state, self.state.walk)
+    pub(super) fn report_to_export(&mut self, is_hypothetical: bool) -> Result<Arc<Tables>, String> {
+        self.reports.get(if is_hypothetical {
+            report_key_with_what_ifs(&self.state, self.state.walk)
         } else {
-            request_for_real_cluster(&self.state)
+            report_key_for_real_cluster(&self.state)
         })
     }
 
     /// Requests a new report for the current target, assumptions and walked steps. If that is not possible, only a
     /// message is shown, and the result is false.
-    pub(super) fn request_reports(&mut self) -> bool {
-        let base = self.reports.get(request_with_what_ifs(&self.state, 0));
-        match base.and_then(|base| Ok((base, self.reports.get(request_for_real_cluster(&self.state))?))) {
+    pub(super) fn try_reload_reports(&mut self) -> bool {
+        let base = self.reports.get(report_key_with_what_ifs(&self.state, 0));
+        match base.and_then(|base| Ok((base, self.reports.get(report_key_for_real_cluster(&self.state))?))) {
             Ok(tables) => {
                 (self.base, self.real) = tables;
-                self.request_walked_report();
+                self.load_report_after_walked_steps();
                 true
             }
             Err(why) => {
@@ -115,7 +115,7 @@ impl<H: Host> App<H> {
     }
 
     /// Requests the report after the walked steps.
-    pub(super) fn request_walked_report(&mut self) {
+    pub(super) fn load_report_after_walked_steps(&mut self) {
         let steps = self.base.report.plan.as_ref().map_or(&[][..], |plan| &plan.steps);
         self.state.walk = self.state.walk.min(steps.len());
         self.walked = None;
@@ -125,7 +125,7 @@ impl<H: Host> App<H> {
         }
         match self
             .reports
-            .get(request_with_what_ifs(&self.state, self.state.walk))
+            .get(report_key_with_what_ifs(&self.state, self.state.walk))
         {
             Ok(tables) => self.walked = Some(tables),
             Err(why) => {
@@ -141,12 +141,12 @@ impl<H: Host> App<H> {
         let (state, walk) = (&self.state, self.state.walk);
         let with = |marks: &[_]| ReportKey {
             assume: assumptions(marks),
-            ..request_with_what_ifs(state, 0)
+            ..report_key_with_what_ifs(state, 0)
         };
         let mut next = vec![
-            request_with_what_ifs(state, 0),
-            request_with_what_ifs(state, walk),
-            request_for_real_cluster(state),
+            report_key_with_what_ifs(state, 0),
+            report_key_with_what_ifs(state, walk),
+            report_key_for_real_cluster(state),
         ];
         if let Some(Overlay::Minor { of }) = &state.overlay {
             next.push(with(&[&state.marks[..], std::slice::from_ref(of)].concat()));
@@ -154,7 +154,11 @@ impl<H: Host> App<H> {
         for up in [true, false] {
             if let Next::Target(target) = next_target(&self.base.report, up) {
                 next.extend(
-                    [request_with_what_ifs(state, 0), request_for_real_cluster(state)].map(|now| ReportKey {
+                    [
+                        report_key_with_what_ifs(state, 0),
+                        report_key_for_real_cluster(state),
+                    ]
+                    .map(|now| ReportKey {
                         target: target.clone(),
                         ..now
                     }),
@@ -163,10 +167,10 @@ impl<H: Host> App<H> {
         }
         let steps = self.base.report.plan.as_ref().map_or(0, |plan| plan.steps.len());
         next.extend(
-            [steps.min(walk + 1), walk.saturating_sub(1)].map(|steps| request_with_what_ifs(state, steps)),
+            [steps.min(walk + 1), walk.saturating_sub(1)].map(|steps| report_key_with_what_ifs(state, steps)),
         );
         next.extend(state.marks.split_last().map(|(_, before)| with(before)));
-        self.reports.prepare(next);
+        self.reports.prefetch_and_drop_others(next);
     }
 
     /// Lists the rows again, and keeps the cursor on the same row.
@@ -177,10 +181,10 @@ impl<H: Host> App<H> {
         }
         self.rows = Rows::new(&self.state, &self.base, self.shown_report());
         let tables = self.walked.as_ref().unwrap_or(&self.base);
-        let key = self.state.list().key.clone();
-        let place = key.and_then(|key| self.rows.find(tables, &key));
+        let key = self.state.visible_list_level().key.clone();
+        let place = key.and_then(|key| self.rows.position_of_identity(tables, &key));
         if let Some(place) = place {
-            self.list_mut().cursor = place;
+            self.visible_list_level_mut().cursor = place;
         }
         self.clamp_and_remember_cursor();
     }
@@ -188,22 +192,22 @@ impl<H: Host> App<H> {
     /// Lists the rows again after the filter has changed. If the filter hides the cursor's row, the cursor goes to the
     /// first row.
     pub(super) fn refilter(&mut self) {
-        self.list_mut().cursor = 0;
+        self.visible_list_level_mut().cursor = 0;
         self.refresh_rows();
     }
 
     /// Keeps the cursor within the rows, and remembers its row.
     pub(super) fn clamp_and_remember_cursor(&mut self) {
         let last = self.rows.len().saturating_sub(1);
-        let cursor = self.state.list().cursor.min(last);
-        let key = self.rows.key(self.shown_report(), cursor);
-        let list = self.list_mut();
+        let cursor = self.state.visible_list_level().cursor.min(last);
+        let key = self.rows.row_identity(self.shown_report(), cursor);
+        let list = self.visible_list_level_mut();
         list.cursor = cursor;
         // The row is remembered even if the filter matches nothing, because that may be a typo.
         list.key = key.or(list.key.take());
     }
 
-    pub(super) fn list_mut(&mut self) -> &mut super::state::Level {
+    pub(super) fn visible_list_level_mut(&mut self) -> &mut super::state::StackedScreen {
         let levels = &mut self.state.levels[self.state.tab.index()];
         let place = match levels.as_slice() {
             [.., _, last] if last.screen == super::state::Screen::Detail => levels.len() - 2,
@@ -296,15 +300,17 @@ impl<H: Host> App<H> {
 
     fn replace_cluster(&mut self, fresh: H::Fresh) -> Result<(), String> {
         if self.state.progress.is_none() {
-            self.state.progress = Some(Progress::since(&self.reports.get(ReportKey::default())?.report));
+            self.state.progress = Some(Progress::starting_from(
+                &self.reports.get(ReportKey::default())?.report,
+            ));
         }
         self.host.replace(fresh)?;
         self.reports = Reports::new(self.host.judging());
-        if !self.request_reports() {
+        if !self.try_reload_reports() {
             // An assumption may name something that no longer exists. It is removed, because an old state of the
             // cluster would be misleading.
             let marks = std::mem::take(&mut self.state.marks);
-            if !self.request_reports() {
+            if !self.try_reload_reports() {
                 self.state.marks = marks;
                 return Err(self.state.message.take().map_or_default(|message| message.text));
             }
@@ -319,7 +325,7 @@ impl<H: Host> App<H> {
             .then(|| self.reports.get(ReportKey::default()))
             .transpose()?;
         if let Some(progress) = &mut self.state.progress {
-            progress.count_changes(&real.as_ref().unwrap_or(&self.base).report);
+            progress.count_node_changes_since_start(&real.as_ref().unwrap_or(&self.base).report);
         }
         Ok(())
     }
@@ -353,7 +359,7 @@ impl<H: Host> App<H> {
     }
 }
 
-fn request_with_what_ifs(state: &State, steps: usize) -> ReportKey {
+fn report_key_with_what_ifs(state: &State, steps: usize) -> ReportKey {
     ReportKey {
         target: state.target.clone(),
         assume: assumptions(&state.marks),
@@ -362,7 +368,7 @@ fn request_with_what_ifs(state: &State, steps: usize) -> ReportKey {
 }
 
 /// The report on the real cluster, for the current target.
-fn request_for_real_cluster(state: &State) -> ReportKey {
+fn report_key_for_real_cluster(state: &State) -> ReportKey {
     ReportKey {
         target: state.target.clone(),
         ..ReportKey::default()

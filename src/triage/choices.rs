@@ -34,10 +34,10 @@ pub(super) enum Next {
     End,
 }
 
-pub(super) fn next_target(report: &Report, up: bool) -> Next {
+pub(super) fn next_target(report: &Report, is_higher: bool) -> Next {
     let now = target_minor(report);
     let targets = target_choices(report);
-    let next = if up {
+    let next = if is_higher {
         targets.into_iter().find(|target| *target > now)
     } else {
         targets.into_iter().rfind(|target| *target < now)

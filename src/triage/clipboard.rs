@@ -26,9 +26,9 @@ pub(super) fn copy_to_clipboard(text: &str) -> bool {
     (programs.into_iter()).any(|(words, applies)| applies && run_with_input(words, text).is_some())
 }
 
-/// Runs the command in `words` with `text` as its input; `None` if the program is missing, fails or hangs.
-fn run_with_input(words: &str, text: &str) -> Option<()> {
-    let mut words = words.split(' ');
+/// Runs the command in `command_line` with `text` as its input; `None` if the program is missing, fails or hangs.
+fn run_with_input(command_line: &str, text: &str) -> Option<()> {
+    let mut words = command_line.split(' ');
     let mut command = Command::new(program::find(words.next()?.as_ref()).ok()?);
     command.args(words).stdin(Stdio::piped());
     command.stdout(Stdio::null()).stderr(Stdio::null());

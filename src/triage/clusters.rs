@@ -33,7 +33,7 @@ impl Clusters {
     pub fn of(fleet: Fleet, only_problems: bool) -> Self {
         Self {
             cells: fleet.rows.iter().map(cells_of_cluster).collect(),
-            order: order_worst_first(&fleet),
+            order: indexes_and_problem_flags_worst_first(&fleet),
             fleet,
             cursor: 0,
             filter: String::new(),
@@ -45,14 +45,14 @@ impl Clusters {
     }
 
     /// Replaces a row by a newer one, or by the reason why the cluster can no longer be judged.
-    pub(crate) fn renew(&mut self, index: usize, new: Result<FleetRow, String>) {
+    pub(crate) fn replace_cluster_row(&mut self, index: usize, new: Result<FleetRow, String>) {
         let cluster = &mut self.fleet.rows[index];
         match new {
             Ok(new) => *cluster = new,
             Err(why) => cluster.unjudged = Some(why),
         }
         self.cells[index] = cells_of_cluster(cluster);
-        self.order = order_worst_first(&self.fleet);
+        self.order = indexes_and_problem_flags_worst_first(&self.fleet);
         // The cursor stays on the cluster that was open.
         let place = self.filtered_rows().iter().position(|it| *it == index);
         self.cursor = place.unwrap_or(self.cursor);
@@ -78,21 +78,23 @@ impl Clusters {
         shown
     }
 
-    fn footer_text(&self, shown: usize) -> String {
-        let shown = sentences::of(shown, self.cells.len(), "cluster");
+    fn footer_text(&self, shown_clusters: usize) -> String {
+        let shown_clusters = sentences::of(shown_clusters, self.cells.len(), "cluster");
         match self.last {
             Some(Action::Help) => "any key closes this help".to_owned(),
             Some(_) => "this cluster was not checked, so it has no pools to show".to_owned(),
-            None if self.is_filtering => format!("/{}_  ({shown}; Enter keeps, Esc clears)", self.filter),
+            None if self.is_filtering => {
+                format!("/{}_  ({shown_clusters}; Enter keeps, Esc clears)", self.filter)
+            }
             None if self.only_problems || !self.filter.is_empty() => {
-                format!("{shown} shown  Esc all  Enter open  q quit")
+                format!("{shown_clusters} shown  Esc all  Enter open  q quit")
             }
             None => "? help  q quit  Enter open  / filter  p problems".to_owned(),
         }
     }
 }
 
-fn order_worst_first(fleet: &Fleet) -> Vec<(usize, bool)> {
+fn indexes_and_problem_flags_worst_first(fleet: &Fleet) -> Vec<(usize, bool)> {
     let order = row::worst_first(fleet).into_iter();
     order.map(|at| (at, row::is_problem(&fleet.rows[at]))).collect()
 }
@@ -108,7 +110,8 @@ impl<F> FullScreen<F> for Clusters {
             Some(Action::Interrupt) => return Effect::Interrupt,
             Some(Action::Suspend) => return Effect::Suspend,
             _ if last == Some(Action::Help) => {}
-            _ if self.is_filtering && keys::edit_filter(&mut self.filter, &mut self.is_filtering, key) => {}
+            _ if self.is_filtering
+                && keys::try_edit_filter_with_key(&mut self.filter, &mut self.is_filtering, key) => {}
             Some(Action::Quit) => return Effect::Quit,
             Some(Action::Up) => self.cursor = self.cursor.saturating_sub(1),
             Some(Action::Down) => self.cursor += 1,

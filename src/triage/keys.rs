@@ -54,7 +54,7 @@ pub(super) struct Binding {
 
 impl Binding {
     /// Whether the list of many clusters has these keys too.
-    pub(super) fn is_for_clusters(&self) -> bool {
+    pub(super) fn applies_to_cluster_list(&self) -> bool {
         matches!(
             self.keys[0].1,
             Up | PageUp | HalfUp | First | Open | Back | Filter | Problems | Help | Quit
@@ -66,12 +66,12 @@ type Key = (KeyCode, KeyModifiers);
 
 const CTRL: KeyModifiers = KeyModifiers::CONTROL;
 
-const fn unmodified_key(code: KeyCode) -> Key {
+const fn key_without_modifiers(code: KeyCode) -> Key {
     (code, KeyModifiers::NONE)
 }
 
 const fn key(c: char) -> Key {
-    unmodified_key(KeyCode::Char(c))
+    key_without_modifiers(KeyCode::Char(c))
 }
 
 const fn ctrl(c: char) -> Key {
@@ -88,12 +88,12 @@ macro_rules! bind {
 #[rustfmt::skip]
 pub(super) const TASKS: [(&str, &[Binding]); 5] = [
     ("See why", &[
-        bind!("Enter", "open the row: its versions, its nodes, one node": unmodified_key(KeyCode::Enter) => Open),
+        bind!("Enter", "open the row: its versions, its nodes, one node": key_without_modifiers(KeyCode::Enter) => Open),
         bind!("i", "all details of the row": key('i') => Detail),
-        bind!("Esc", "go back": unmodified_key(KeyCode::Esc), unmodified_key(KeyCode::Backspace) => Back),
+        bind!("Esc", "go back": key_without_modifiers(KeyCode::Esc), key_without_modifiers(KeyCode::Backspace) => Back),
         bind!("Left h [ <", "a lower target; below the first: today":
-            unmodified_key(KeyCode::Left), key('h'), key('['), key('<') => TargetDown),
-        bind!("Right l ] >", "a higher target": unmodified_key(KeyCode::Right), key('l'), key(']'), key('>') => TargetUp),
+            key_without_modifiers(KeyCode::Left), key('h'), key('['), key('<') => TargetDown),
+        bind!("Right l ] >", "a higher target": key_without_modifiers(KeyCode::Right), key('l'), key(']'), key('>') => TargetUp),
     ]),
     ("What if", &[
         bind!("w", "what if this row ran another minor version": key('w') => WhatIf),
@@ -113,19 +113,19 @@ pub(super) const TASKS: [(&str, &[Binding]); 5] = [
         bind!("p", "only problems, or all rows": key('p') => Problems),
         bind!("s S", "sort by the next column; reverse the order": key('s') => Sort; key('S') => Reverse),
         bind!("Up Down k j", "the row above, or below":
-            unmodified_key(KeyCode::Up), key('k') => Up; unmodified_key(KeyCode::Down), key('j') => Down),
+            key_without_modifiers(KeyCode::Up), key('k') => Up; key_without_modifiers(KeyCode::Down), key('j') => Down),
         bind!("PgUp PgDn", "a page up, or down":
-            unmodified_key(KeyCode::PageUp), ctrl('b') => PageUp; unmodified_key(KeyCode::PageDown), ctrl('f') => PageDown),
+            key_without_modifiers(KeyCode::PageUp), ctrl('b') => PageUp; key_without_modifiers(KeyCode::PageDown), ctrl('f') => PageDown),
         bind!("Ctrl-U Ctrl-D", "half a page up, or down": ctrl('u') => HalfUp; ctrl('d') => HalfDown),
         bind!("Home End g G", "the first row, or the last":
-            unmodified_key(KeyCode::Home), key('g') => First; unmodified_key(KeyCode::End), key('G') => Last),
+            key_without_modifiers(KeyCode::Home), key('g') => First; key_without_modifiers(KeyCode::End), key('G') => Last),
         bind!("1 2 3 4 5", "pools, nodes, plan, control plane, not assessed":
             key('1') => Tab(0); key('2') => Tab(1); key('3') => Tab(2); key('4') => Tab(3); key('5') => Tab(4)),
         bind!("Tab Shift-Tab", "the next pane, or the previous":
-            unmodified_key(KeyCode::Tab) => NextTab; unmodified_key(KeyCode::BackTab) => PreviousTab),
+            key_without_modifiers(KeyCode::Tab) => NextTab; key_without_modifiers(KeyCode::BackTab) => PreviousTab),
     ]),
     ("Leave", &[
-        bind!("?", "show or hide this help": key('?'), unmodified_key(KeyCode::F(1)) => Help),
+        bind!("?", "show or hide this help": key('?'), key_without_modifiers(KeyCode::F(1)) => Help),
         bind!("q", "quit": key('q') => Quit),
         bind!("Ctrl-C", "quit with exit code 130": ctrl('c') => Interrupt),
         bind!("Ctrl-Z", "back to the shell; fg returns": ctrl('z') => Suspend),
@@ -163,7 +163,7 @@ fn typed_character(event: KeyEvent) -> Option<char> {
 }
 
 /// Handles a key that changes a line of text; returns whether it was one.
-pub(super) fn edit_text(text: &mut String, key: KeyEvent) -> bool {
+pub(super) fn try_edit_text_with_key(text: &mut String, key: KeyEvent) -> bool {
     match (key.code, typed_character(key)) {
         (_, Some(character)) => text.push(character),
         (KeyCode::Backspace, _) => {
@@ -176,7 +176,7 @@ pub(super) fn edit_text(text: &mut String, key: KeyEvent) -> bool {
 }
 
 /// Handles a key while the filter is typed; returns whether it was used.
-pub(super) fn edit_filter(filter: &mut String, is_filtering: &mut bool, key: KeyEvent) -> bool {
+pub(super) fn try_edit_filter_with_key(filter: &mut String, is_filtering: &mut bool, key: KeyEvent) -> bool {
     match key.code {
         KeyCode::Enter => *is_filtering = false,
         KeyCode::Esc => {
@@ -184,7 +184,7 @@ pub(super) fn edit_filter(filter: &mut String, is_filtering: &mut bool, key: Key
             filter.clear();
         }
         KeyCode::Backspace if filter.is_empty() => *is_filtering = false,
-        _ => return edit_text(filter, key),
+        _ => return try_edit_text_with_key(filter, key),
     }
     true
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::inventory::version::Version;
-use crate::render::sentences::thousands;
+use crate::render::sentences::with_thousands_separators;
 use crate::report::{CellState, NodeRow, Report};
 
 #[derive(Clone, Debug)]
@@ -28,7 +28,7 @@ pub(super) struct NodeChanges {
 }
 
 impl Progress {
-    pub(super) fn since(report: &Report) -> Self {
+    pub(super) fn starting_from(report: &Report) -> Self {
         let node = |node: &NodeRow| {
             (
                 node.name.clone(),
@@ -43,7 +43,7 @@ impl Progress {
     }
 
     /// Compares a report without assumptions with the start.
-    pub(super) fn count_changes(&mut self, report: &Report) {
+    pub(super) fn count_node_changes_since_start(&mut self, report: &Report) {
         let Self { start, pools, total } = self;
         (*pools, *total) = Default::default();
         let mut add = |pool: &Option<String>, number: fn(&mut NodeChanges) -> &mut usize| {
@@ -106,7 +106,7 @@ impl NodeChanges {
         ];
         let counts = counts.into_iter().filter(|(count, _)| *count > 0);
         counts
-            .map(|(count, what)| format!("{} {what}", thousands(count)))
+            .map(|(count, what)| format!("{} {what}", with_thousands_separators(count)))
             .collect::<Vec<_>>()
             .join(", ")
     }

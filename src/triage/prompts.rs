@@ -10,7 +10,7 @@ use super::host::{Host, Written};
 use super::keys::{self, Action};
 use super::session::Effect;
 use super::state::{Export, Overlay};
-use super::what_if::{WhatIf, assume_flags};
+use super::what_if::{WhatIf, format_as_assume_flags};
 use crate::inventory::version::Minor;
 use crate::policy::question::FURTHEST_TARGET;
 use crate::render::Format;
@@ -23,16 +23,19 @@ pub(super) fn handle_dialog_key<H: Host>(app: &mut App<H>, key: KeyEvent, action
     let (kept, effect) = match overlay {
         Overlay::Help { scroll } => (handle_help_key(scroll, action), Effect::None),
         Overlay::Marks { cursor } => handle_what_if_list_key(app, cursor, key, action),
-        Overlay::Formats { cursor, is_imagined } => {
-            let is_switched = action == Some(Action::NextTab) && app.state.is_imagined();
+        Overlay::Formats {
+            cursor,
+            is_hypothetical,
+        } => {
+            let is_switched = action == Some(Action::NextTab) && app.state.shows_hypothetical_cluster();
             (
-                handle_format_key(cursor, is_imagined != is_switched, action),
+                handle_export_format_key(cursor, is_hypothetical != is_switched, action),
                 Effect::None,
             )
         }
-        Overlay::Minor { of } => (handle_minor_key(app, of, action), Effect::None),
-        Overlay::Path { what, text } => (handle_path_key(app, what, text, key), Effect::None),
-        Overlay::Replace { what, text } => (handle_replace_key(app, what, text, key), Effect::None),
+        Overlay::Minor { of } => (handle_minor_dialog_key(app, of, action), Effect::None),
+        Overlay::Path { what, text } => (handle_export_path_key(app, what, text, key), Effect::None),
+        Overlay::Replace { what, text } => (handle_overwrite_prompt_key(app, what, text, key), Effect::None),
     };
     app.state.overlay = kept;
     effect
@@ -72,13 +75,13 @@ fn handle_what_if_list_key<H: Host>(
     match (action, key.code) {
         (Some(Action::Back | Action::Marks | Action::Open | Action::Quit), _) => (None, Effect::None),
         (Some(Action::Yank), _) if !app.state.marks.is_empty() => {
-            let effect = copy_with_message(app, assume_flags(&app.state.marks));
+            let effect = copy_with_message(app, format_as_assume_flags(&app.state.marks));
             (None, effect)
         }
         (Some(Action::Undo), _) | (_, KeyCode::Char('d') | KeyCode::Delete) => {
             if cursor < app.state.marks.len() {
                 let mark = app.state.marks.remove(cursor);
-                if !app.request_reports() {
+                if !app.try_reload_reports() {
                     app.state.marks.insert(cursor, mark);
                 }
             }
@@ -92,19 +95,22 @@ fn handle_what_if_list_key<H: Host>(
     }
 }
 
-fn handle_format_key(cursor: usize, is_imagined: bool, action: Option<Action>) -> Option<Overlay> {
+fn handle_export_format_key(cursor: usize, is_hypothetical: bool, action: Option<Action>) -> Option<Overlay> {
     match action {
         Some(Action::Back | Action::Quit | Action::Export) => None,
         Some(Action::Open) => {
             let format = Format::ALL[cursor];
             Some(Overlay::Path {
-                what: Export::Report { format, is_imagined },
+                what: Export::Report {
+                    format,
+                    is_hypothetical,
+                },
                 text: format!("skew.{}", extension(format)),
             })
         }
         _ => Some(Overlay::Formats {
             cursor: moved_cursor(cursor, Format::ALL.len(), action),
-            is_imagined,
+            is_hypothetical,
         }),
     }
 }
@@ -123,7 +129,11 @@ const fn extension(format: Format) -> &'static str {
     }
 }
 
-fn handle_minor_key<H: Host>(app: &mut App<H>, mut of: WhatIf, action: Option<Action>) -> Option<Overlay> {
+fn handle_minor_dialog_key<H: Host>(
+    app: &mut App<H>,
+    mut of: WhatIf,
+    action: Option<Action>,
+) -> Option<Overlay> {
     let newest = app.base.report.control_plane.newest.unwrap_or(of.minor);
     match action {
         Some(Action::Back | Action::Quit) => return None,
@@ -134,7 +144,7 @@ fn handle_minor_key<H: Host>(app: &mut App<H>, mut of: WhatIf, action: Option<Ac
         Some(Action::Open) => {
             let text = format!("what if: {} ran {} (u undoes it)", of.what, of.minor);
             app.state.marks.push(of);
-            if app.request_reports() {
+            if app.try_reload_reports() {
                 app.show_message(text);
             } else {
                 app.state.marks.pop();
@@ -146,7 +156,7 @@ fn handle_minor_key<H: Host>(app: &mut App<H>, mut of: WhatIf, action: Option<Ac
     Some(Overlay::Minor { of })
 }
 
-fn handle_path_key<H: Host>(
+fn handle_export_path_key<H: Host>(
     app: &mut App<H>,
     what: Export,
     mut text: String,
@@ -157,13 +167,13 @@ fn handle_path_key<H: Host>(
         KeyCode::Enter if text.trim().is_empty() => {}
         KeyCode::Enter => return write_export(app, what, text, false),
         _ => {
-            keys::edit_text(&mut text, key);
+            keys::try_edit_text_with_key(&mut text, key);
         }
     }
     Some(Overlay::Path { what, text })
 }
 
-fn handle_replace_key<H: Host>(
+fn handle_overwrite_prompt_key<H: Host>(
     app: &mut App<H>,
     what: Export,
     text: String,
@@ -179,7 +189,10 @@ fn handle_replace_key<H: Host>(
 fn write_export<H: Host>(app: &mut App<H>, what: Export, text: String, replace: bool) -> Option<Overlay> {
     let path = Path::new(text.trim());
     let written = match what {
-        Export::Report { format, is_imagined } => (app.report_to_export(is_imagined))
+        Export::Report {
+            format,
+            is_hypothetical,
+        } => (app.report_to_export(is_hypothetical))
             .and_then(|tables| app.host.export(&tables.report, format, path, replace)),
         Export::Selected => {
             let names: Vec<String> = app.state.selected.iter().cloned().collect();

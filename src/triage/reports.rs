@@ -44,7 +44,7 @@ impl Reports {
     }
 
     /// Prepares these reports in this order, and drops all others.
-    pub(super) fn prepare(&mut self, wanted: Vec<ReportKey>) {
+    pub(super) fn prefetch_and_drop_others(&mut self, wanted: Vec<ReportKey>) {
         let known = self.entries.len();
         let mut kept: Vec<Arc<Entry>> = Vec::new();
         for wanted in wanted {

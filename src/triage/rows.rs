@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use super::state::{Screen, Sort, State};
 use super::tables::{Pair, PairVersions, Pool, Tables};
-use super::why::Why;
+use super::why::BlockReasons;
 use crate::inventory::version::{Minor, Version};
 use crate::render::node_rows;
 use crate::report::good_until::Until;
@@ -12,7 +12,7 @@ use crate::report::{CellState, NodeRow, Report};
 
 #[derive(Debug)]
 pub(super) enum Rows {
-    /// Indexes in [`Tables::pool_rows`], each with the number of its nodes that pass the filter.
+    /// Indexes in [`Tables::pools`], each with the number of its nodes that pass the filter.
     Pools(Vec<(usize, usize)>),
     Pairs(Option<String>, Vec<Pair>),
     Nodes(Vec<usize>),
@@ -33,7 +33,7 @@ impl Rows {
     }
 
     /// Identifies a row independently of its position.
-    pub(super) fn key(&self, tables: &Tables, row: usize) -> Option<String> {
+    pub(super) fn row_identity(&self, tables: &Tables, row: usize) -> Option<String> {
         match self {
             Self::Pools(rows) => {
                 let (pool, _) = rows.get(row)?;
@@ -52,16 +52,16 @@ impl Rows {
     }
 
     /// The position of the row with this key.
-    pub(super) fn find(&self, tables: &Tables, key: &str) -> Option<usize> {
+    pub(super) fn position_of_identity(&self, tables: &Tables, key: &str) -> Option<usize> {
         (0..self.len()).find(|row| match self {
             // Compared without a copy, because there may be thousands.
             Self::Nodes(rows) => tables.report.nodes[rows[*row]].name == key,
-            _ => self.key(tables, *row).as_deref() == Some(key),
+            _ => self.row_identity(tables, *row).as_deref() == Some(key),
         })
     }
 
     /// The nodes of a row, as indexes in the report.
-    pub(super) fn nodes<'a>(&'a self, tables: &'a Tables, row: usize) -> &'a [usize] {
+    pub(super) fn node_indexes_of_row<'a>(&'a self, tables: &'a Tables, row: usize) -> &'a [usize] {
         match self {
             Self::Pools(rows) => rows.get(row).map_or(&[], |(pool, _)| &tables.pools[*pool].nodes),
             Self::Pairs(_, rows) => rows.get(row).map_or(&[], |pair| &pair.nodes),
@@ -73,21 +73,24 @@ impl Rows {
     /// The rows of the current list. `base` has the plan, `tables` the nodes.
     pub(super) fn new(state: &State, base: &Tables, tables: &Tables) -> Self {
         let filter = Filter::new(state, tables);
-        let screen = &state.list().screen;
-        let sort = sort_index(screen).and_then(|place| state.sorts[place]);
+        let screen = &state.visible_list_level().screen;
+        let sort = sort_slot_of_screen(screen).and_then(|place| state.sorts[place]);
         let by = sort.map(|sort| (sort.column, sort));
         match screen {
-            Screen::Pools => Self::Pools(pool_rows(&filter, tables, by)),
+            Screen::Pools => Self::Pools(pool_indexes_with_shown_node_counts(&filter, tables, by)),
             Screen::Versions(name) => {
                 let pool = tables.pool(name.as_deref());
-                let mut pairs =
-                    pool.map_or_default(|pool| tables.pairs(pool, |node| filter.matches_node(node)));
+                let mut pairs = pool.map_or_default(|pool| {
+                    tables.group_nodes_by_versions(pool, |node| filter.matches_node(node))
+                });
                 if let Some((column, sort)) = by {
                     sort_by(&mut pairs, sort, |pair| pair_sort_key(tables, pair, column));
                 }
                 Self::Pairs(name.clone(), pairs)
             }
-            Screen::Nodes(scope) => Self::Nodes(node_indexes(scope.as_ref(), &filter, tables, by)),
+            Screen::Nodes(scope) => {
+                Self::Nodes(filtered_sorted_node_indexes(scope.as_ref(), &filter, tables, by))
+            }
             Screen::Plan => Self::Steps(base.report.whole_plan().map_or(0, |plan| plan.steps.len() + 1)),
             Screen::ControlPlane => Self::Instances(tables.report.control_plane.instances.len()),
             Screen::NotAssessed => Self::Gaps(tables.report.not_assessed.len()),
@@ -96,7 +99,11 @@ impl Rows {
     }
 }
 
-fn pool_rows(filter: &Filter<'_>, tables: &Tables, by: Option<(Column, Sort)>) -> Vec<(usize, usize)> {
+fn pool_indexes_with_shown_node_counts(
+    filter: &Filter<'_>,
+    tables: &Tables,
+    sort_order: Option<(Column, Sort)>,
+) -> Vec<(usize, usize)> {
     let pools = tables.pools.iter().enumerate();
     let mut rows: Vec<(usize, usize)> = pools
         .map(|(place, pool)| {
@@ -106,7 +113,7 @@ fn pool_rows(filter: &Filter<'_>, tables: &Tables, by: Option<(Column, Sort)>) -
         .filter(|(_, shown)| *shown > 0)
         .collect();
     sort_pools_as_in_real_cluster(&mut rows, filter.state, tables);
-    if let Some((column, sort)) = by {
+    if let Some((column, sort)) = sort_order {
         sort_by(&mut rows, sort, |(place, _)| {
             pool_sort_key(tables, *place, column)
         });
@@ -119,15 +126,15 @@ pub(super) fn sort_pools_as_in_real_cluster(rows: &mut [(usize, usize)], state: 
     rows.sort_by_cached_key(|(place, _)| state.pool_order.get(&tables.pools[*place].row.name));
 }
 
-fn node_indexes(
-    scope: Option<&(Option<String>, PairVersions)>,
+fn filtered_sorted_node_indexes(
+    pool_and_versions: Option<&(Option<String>, PairVersions)>,
     filter: &Filter<'_>,
     tables: &Tables,
-    by: Option<(Column, Sort)>,
+    sort_order: Option<(Column, Sort)>,
 ) -> Vec<usize> {
     let all = &tables.report.nodes;
     let takes = |index: &usize| filter.matches_node(&all[*index]);
-    let mut rows: Vec<usize> = match scope {
+    let mut rows: Vec<usize> = match pool_and_versions {
         None => tables.order.iter().copied().filter(takes).collect(),
         Some((name, versions)) => {
             let of_pair = |node: &NodeRow| {
@@ -142,7 +149,7 @@ fn node_indexes(
                 .collect()
         }
     };
-    if let Some((column, sort)) = by {
+    if let Some((column, sort)) = sort_order {
         sort_by(&mut rows, sort, |index| {
             node_sort_key(tables, &all[*index], column)
         });
@@ -151,7 +158,7 @@ fn node_indexes(
 }
 
 /// The index of a screen's sort order in `State::sorts`; `None` if the screen cannot be sorted.
-pub(super) const fn sort_index(screen: &Screen) -> Option<usize> {
+pub(super) const fn sort_slot_of_screen(screen: &Screen) -> Option<usize> {
     match screen {
         Screen::Pools => Some(0),
         Screen::Versions(_) => Some(1),
@@ -164,13 +171,13 @@ pub(super) const fn sort_index(screen: &Screen) -> Option<usize> {
 struct Filter<'a> {
     words: Vec<String>,
     state: &'a State,
-    unpooled: &'static str,
+    no_pool_label: &'static str,
 }
 
 impl<'a> Filter<'a> {
     fn new(state: &'a State, tables: &Tables) -> Self {
         Self {
-            unpooled: tables.unpooled,
+            no_pool_label: tables.no_pool_label,
             words: state.filter.split_whitespace().map(str::to_lowercase).collect(),
             state,
         }
@@ -184,7 +191,7 @@ impl<'a> Filter<'a> {
         self.words.iter().all(|word| {
             let has = |text: &str| text.to_lowercase().contains(word.as_str());
             has(&node.name)
-                || has(node.pool.as_deref().unwrap_or(self.unpooled))
+                || has(node.pool.as_deref().unwrap_or(self.no_pool_label))
                 || node.zone.as_deref().is_some_and(has)
                 || has(node_rows::kubelet(node))
                 || has(&node_rows::kube_proxy(node))
@@ -276,7 +283,7 @@ pub(super) fn columns(screen: &Screen, tables: &Tables) -> Vec<Column> {
         _ => true,
     };
     let cells = std::iter::once(Column::Now)
-        .chain(tables.patch().map(|_| Column::Patch))
+        .chain(tables.target_patch().map(|_| Column::Patch))
         .chain(hops);
     before
         .iter()
@@ -292,7 +299,7 @@ pub(super) fn columns(screen: &Screen, tables: &Tables) -> Vec<Column> {
 enum SortKey {
     State(Option<CellState>),
     Number(usize),
-    Why(Reverse<Why>),
+    Why(Reverse<BlockReasons>),
     Minor(Option<Minor>),
     Until(Option<Until>),
     Release(Option<semver::Version>, String),
@@ -308,22 +315,22 @@ fn sort_by<T>(rows: &mut [T], sort: Sort, key: impl Fn(&T) -> SortKey) {
     }
 }
 
-fn text_key(text: Option<&str>) -> SortKey {
+fn text_sort_key(text: Option<&str>) -> SortKey {
     SortKey::Text(text.is_none(), text.unwrap_or_default().to_owned())
 }
 
-fn release_key(raw: &str) -> SortKey {
+fn release_sort_key(raw: &str) -> SortKey {
     let version = raw.parse::<Version>().ok();
     SortKey::Release(version.map(|version| version.release()), raw.to_owned())
 }
 
 fn node_sort_key(tables: &Tables, node: &NodeRow, column: Column) -> SortKey {
     match column {
-        Column::Pool => text_key(node.pool.as_deref()),
-        Column::Zone => text_key(node.zone.as_deref()),
-        Column::Status => text_key(Some(node_rows::status(node))),
-        Column::Kubelet | Column::Kubelets | Column::Patch => release_key(node_rows::kubelet(node)),
-        Column::KubeProxy | Column::KubeProxies => release_key(&node_rows::kube_proxy(node)),
+        Column::Pool => text_sort_key(node.pool.as_deref()),
+        Column::Zone => text_sort_key(node.zone.as_deref()),
+        Column::Status => text_sort_key(Some(node_rows::status(node))),
+        Column::Kubelet | Column::Kubelets | Column::Patch => release_sort_key(node_rows::kubelet(node)),
+        Column::KubeProxy | Column::KubeProxies => release_sort_key(&node_rows::kube_proxy(node)),
         Column::Pair => SortKey::Number(node.pair_distance.map_or(0, usize::from)),
         Column::Now => SortKey::State(Some(node.now.state)),
         Column::Hop(place) => SortKey::State(node.hops.get(place).map(|cell| cell.state)),
@@ -331,13 +338,13 @@ fn node_sort_key(tables: &Tables, node: &NodeRow, column: Column) -> SortKey {
         Column::Cordoned => SortKey::Number(usize::from(node.cordoned)),
         Column::NotReady => SortKey::Number(usize::from(node.ready == Some(false))),
         Column::Node | Column::Nodes | Column::ToUpgrade | Column::Steps | Column::Why => {
-            text_key(Some(&node.name))
+            text_sort_key(Some(&node.name))
         }
     }
 }
 
-fn pool_sort_key(tables: &Tables, place: usize, column: Column) -> SortKey {
-    let pool = &tables.pools[place];
+fn pool_sort_key(tables: &Tables, pool_index: usize, column: Column) -> SortKey {
+    let pool = &tables.pools[pool_index];
     match column {
         Column::Nodes => SortKey::Number(pool.row.nodes),
         Column::Kubelet | Column::Kubelets => {
@@ -357,7 +364,7 @@ fn pool_sort_key(tables: &Tables, place: usize, column: Column) -> SortKey {
         Column::Cordoned => SortKey::Number(pool.row.cordoned),
         Column::NotReady => SortKey::Number(pool.not_ready),
         Column::Steps => SortKey::Number(pool.row.steps.first().copied().unwrap_or(usize::MAX)),
-        _ => text_key(Some(&pool.name)),
+        _ => text_sort_key(Some(&pool.name)),
     }
 }
 
@@ -377,7 +384,7 @@ fn pair_sort_key(tables: &Tables, pair: &Pair, column: Column) -> SortKey {
 }
 
 /// The worst state of some nodes today, and at each minor of the report.
-pub(super) fn worst_states(report: &Report, nodes: &[usize]) -> (CellState, Vec<CellState>) {
+pub(super) fn worst_states_now_and_per_hop(report: &Report, nodes: &[usize]) -> (CellState, Vec<CellState>) {
     let rows = || nodes.iter().map(|index| &report.nodes[*index]);
     let now = rows().map(|row| row.now.state).min();
     let hop = |place: usize| {

@@ -114,7 +114,7 @@ impl<F: Send + 'static> Session<F> {
     }
 
     /// The feed of the view that is shown next.
-    pub(crate) fn feed(&self) -> Feed<F> {
+    pub(crate) fn feed_for_next_view(&self) -> Feed<F> {
         Feed {
             sender: self.sender.clone(),
             view: Arc::downgrade(&self.view),

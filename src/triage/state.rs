@@ -60,7 +60,7 @@ pub(super) enum Screen {
 
 /// A screen, and the position in it.
 #[derive(Clone, Debug)]
-pub(super) struct Level {
+pub(super) struct StackedScreen {
     pub(super) screen: Screen,
     /// The index of the row under the cursor.
     pub(super) cursor: usize,
@@ -72,7 +72,7 @@ pub(super) struct Level {
     pub(super) is_skipped: bool,
 }
 
-impl Level {
+impl StackedScreen {
     pub(super) fn new(screen: Screen) -> Self {
         Self {
             screen,
@@ -102,7 +102,7 @@ pub(super) enum Overlay {
     Formats {
         cursor: usize,
         /// Whether the cluster with the what-ifs and the walked steps was chosen instead of today's.
-        is_imagined: bool,
+        is_hypothetical: bool,
     },
     /// The dialog that asks for the minor of an assumption.
     Minor {
@@ -121,7 +121,7 @@ pub(super) enum Overlay {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Export {
-    Report { format: Format, is_imagined: bool },
+    Report { format: Format, is_hypothetical: bool },
     Selected,
 }
 
@@ -164,7 +164,7 @@ pub(super) struct State {
     pub(super) walk: usize,
     pub(super) tab: Tab,
     /// The opened screens of each pane; never empty.
-    pub(super) levels: [Vec<Level>; 5],
+    pub(super) levels: [Vec<StackedScreen>; 5],
     pub(super) filter: String,
     /// Whether the user is typing the filter, so that keys are added to it.
     pub(super) is_filtering: bool,
@@ -203,7 +203,7 @@ pub(super) struct Message {
 
 impl State {
     pub(super) fn new(start: Start) -> Self {
-        let level = |screen| vec![Level::new(screen)];
+        let level = |screen| vec![StackedScreen::new(screen)];
         Self {
             target: start.target,
             marks: start.assume.into_iter().map(WhatIf::from_assumption).collect(),
@@ -236,33 +236,33 @@ impl State {
     }
 
     /// Whether the cluster that is shown is not the real one.
-    pub(super) fn is_imagined(&self) -> bool {
+    pub(super) fn shows_hypothetical_cluster(&self) -> bool {
         self.walk > 0 || !self.marks.is_empty()
     }
 
-    pub(super) fn levels(&self) -> &[Level] {
+    pub(super) fn levels(&self) -> &[StackedScreen] {
         &self.levels[self.tab.index()]
     }
 
     /// The visible level.
-    pub(super) fn level(&self) -> &Level {
+    pub(super) fn level(&self) -> &StackedScreen {
         self.levels().last().expect("a tab has a level")
     }
 
-    pub(super) fn level_mut(&mut self) -> &mut Level {
+    pub(super) fn level_mut(&mut self) -> &mut StackedScreen {
         self.levels[self.tab.index()]
             .last_mut()
             .expect("a tab has a level")
     }
 
     /// The level with the visible list. For details, it is the one that they were opened from.
-    pub(super) fn list(&self) -> &Level {
+    pub(super) fn visible_list_level(&self) -> &StackedScreen {
         let levels = self.levels();
         match levels {
             [
                 ..,
                 list,
-                Level {
+                StackedScreen {
                     screen: Screen::Detail,
                     ..
                 },

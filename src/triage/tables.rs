@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use foldhash::{HashMap, HashSet};
 use unicode_width::UnicodeWidthStr as _;
 
-use super::why::{FlaggedNodes, Why};
+use super::why::{BlockReasons, FlaggedNodes};
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 use crate::plan::steps::StepKind;
@@ -27,7 +27,7 @@ pub(super) struct Tables {
     pub(super) order: Vec<usize>,
     pub(super) widths: Widths,
     /// The name of the nodes without a pool.
-    pub(super) unpooled: &'static str,
+    pub(super) no_pool_label: &'static str,
     /// The domain that the names of all nodes share, which the lists leave out.
     domain: String,
 }
@@ -37,7 +37,7 @@ pub(super) struct Pool {
     pub(super) row: PoolRow,
     /// The pool's name as it is shown; the nodes without a pool have one too.
     pub(super) name: String,
-    pub(super) why: Why,
+    pub(super) why: BlockReasons,
     /// The nodes of this row, as indexes in the report.
     pub(super) nodes: Vec<usize>,
     pub(super) not_ready: usize,
@@ -71,7 +71,7 @@ impl Tables {
             .map(|(place, row)| (row.name.as_deref(), place));
         let places: HashMap<Option<&str>, usize> = places.collect();
         let mut members = vec![Vec::new(); rows.len()];
-        let unpooled = node_rows::unpooled(&report.nodes);
+        let no_pool_label = node_rows::no_pool_label(&report.nodes);
         let domain = node_rows::common_domain(report.nodes.iter().map(|node| node.name.as_str())).to_owned();
         let mut widths = Widths::default();
         let order = node_indexes_worst_first(&report.nodes);
@@ -80,14 +80,15 @@ impl Tables {
             if let Some(place) = places.get(&node.pool.as_deref()) {
                 members[*place].push(index);
             }
-            widths.widen_for_node(node, &domain, unpooled);
+            widths.widen_for_node(node, &domain, no_pool_label);
         }
-        let (upgraded, named) = (nodes_to_upgrade(&report), FlaggedNodes::of(&report));
+        let (upgraded, named) = (nodes_to_upgrade(&report), FlaggedNodes::from_report(&report));
         let pools = rows.into_iter().zip(members);
         let mut pools: Vec<Pool> = pools
             .map(|(row, nodes)| {
-                let why = Why::of(&report, nodes.iter().map(|index| &report.nodes[*index]), &named);
-                let name = row.name.as_deref().unwrap_or(unpooled).to_owned();
+                let why =
+                    BlockReasons::of_nodes(&report, nodes.iter().map(|index| &report.nodes[*index]), &named);
+                let name = row.name.as_deref().unwrap_or(no_pool_label).to_owned();
                 Pool::new((row, name, why), nodes, &report, &upgraded)
             })
             .collect();
@@ -114,19 +115,22 @@ impl Tables {
             pools,
             order,
             widths,
-            unpooled,
+            no_pool_label,
             domain,
         }
     }
 
     /// The patch of the target. What-ifs and walked steps have only a minor, so there is none with them.
-    pub(super) fn patch(&self) -> Option<Patch<'_>> {
+    pub(super) fn target_patch(&self) -> Option<Patch<'_>> {
         Patch::of(&self.report).filter(|_| self.report.assumed.is_empty())
     }
 
     /// The names of those of `nodes` that are below the patch of the target.
     pub(super) fn nodes_below_patch(&self, nodes: &[usize]) -> Vec<&str> {
-        let (patch, rows) = (self.patch(), nodes.iter().map(|index| &self.report.nodes[*index]));
+        let (patch, rows) = (
+            self.target_patch(),
+            nodes.iter().map(|index| &self.report.nodes[*index]),
+        );
         let below = rows.filter(|row| patch.is_some_and(|patch| patch.is_below(row)));
         below.map(|row| row.name.as_str()).collect()
     }
@@ -152,7 +156,11 @@ impl Tables {
     }
 
     /// The pairs of versions in a pool with their nodes, in the order of the worst node of each.
-    pub(super) fn pairs(&self, pool: &Pool, is_shown: impl Fn(&NodeRow) -> bool) -> Vec<Pair> {
+    pub(super) fn group_nodes_by_versions(
+        &self,
+        pool: &Pool,
+        is_shown: impl Fn(&NodeRow) -> bool,
+    ) -> Vec<Pair> {
         let mut pairs: Vec<Pair> = Vec::new();
         let mut places: BTreeMap<PairVersions, usize> = BTreeMap::new();
         for &index in &pool.nodes {
@@ -221,7 +229,7 @@ fn nodes_to_upgrade(report: &Judgement) -> HashSet<&str> {
 
 impl Pool {
     fn new(
-        (row, name, why): (PoolRow, String, Why),
+        (row, name, why): (PoolRow, String, BlockReasons),
         nodes: Vec<usize>,
         report: &Judgement,
         upgraded: &HashSet<&str>,
@@ -275,18 +283,21 @@ pub(super) struct Pair {
 
 /// The versions of a cell without the suffixes of vendors. The details of a node have them whole.
 pub(super) fn without_vendor_suffixes(versions: &str) -> String {
-    let releases: Vec<&str> = versions.split(',').map(node_rows::release).collect();
+    let releases: Vec<&str> = versions
+        .split(',')
+        .map(node_rows::version_without_vendor_suffix)
+        .collect();
     releases.join(",")
 }
 
 impl Widths {
-    fn widen_for_node(&mut self, node: &NodeRow, domain: &str, unpooled: &str) {
+    fn widen_for_node(&mut self, node: &NodeRow, domain_suffix: &str, no_pool_label: &str) {
         let grow = |width: &mut usize, text: &str| *width = (*width).max(visible(text).width());
         grow(
             &mut self.node,
-            node.name.strip_suffix(domain).unwrap_or(&node.name),
+            node.name.strip_suffix(domain_suffix).unwrap_or(&node.name),
         );
-        grow(&mut self.pool, node.pool.as_deref().unwrap_or(unpooled));
+        grow(&mut self.pool, node.pool.as_deref().unwrap_or(no_pool_label));
         grow(&mut self.status, node_rows::status(node));
         grow(
             &mut self.kubelet,

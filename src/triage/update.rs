@@ -8,9 +8,9 @@ use super::draw::{self, Theme};
 use super::host::Host;
 use super::keys::{self, Action};
 use super::prompts;
-use super::rows::{Rows, columns, sort_index};
+use super::rows::{Rows, columns, sort_slot_of_screen};
 use super::session::{Effect, FullScreen};
-use super::state::{Export, Level, Overlay, Screen, Sort, Tab};
+use super::state::{Export, Overlay, Screen, Sort, StackedScreen, Tab};
 use super::what_if::WhatIf;
 use super::{choices, copy};
 use crate::collect::update::Update;
@@ -59,7 +59,9 @@ fn handle_key<H: Host>(app: &mut App<H>, key: KeyEvent) -> Effect {
     if app.state.overlay.is_some() {
         return prompts::handle_dialog_key(app, key, action);
     }
-    if app.state.is_filtering && keys::edit_filter(&mut app.state.filter, &mut app.state.is_filtering, key) {
+    if app.state.is_filtering
+        && keys::try_edit_filter_with_key(&mut app.state.filter, &mut app.state.is_filtering, key)
+    {
         app.refilter();
         return Effect::None;
     }
@@ -118,7 +120,7 @@ fn perform_action<H: Host>(app: &mut App<H>, action: Action) -> Effect {
         Action::Export => {
             app.state.overlay = Some(Overlay::Formats {
                 cursor: 0,
-                is_imagined: false,
+                is_hypothetical: false,
             });
         }
         Action::Help => app.state.overlay = Some(Overlay::Help { scroll: 0 }),
@@ -139,16 +141,16 @@ fn rows_per_page<H: Host>(app: &App<H>) -> isize {
 }
 
 /// Moves the cursor, or scrolls details.
-fn move_cursor_or_scroll<H: Host>(app: &mut App<H>, by: isize) {
+fn move_cursor_or_scroll<H: Host>(app: &mut App<H>, row_offset: isize) {
     if app.state.level().screen == Screen::Detail {
         let last = draw::max_detail_scroll(&app.view(Theme::new(false, true)));
         let level = app.state.level_mut();
-        level.scroll = level.scroll.saturating_add_signed(by).min(last);
+        level.scroll = level.scroll.saturating_add_signed(row_offset).min(last);
         return;
     }
     let last = app.rows.len().saturating_sub(1);
     let level = app.state.level_mut();
-    level.cursor = level.cursor.saturating_add_signed(by).min(last);
+    level.cursor = level.cursor.saturating_add_signed(row_offset).min(last);
     let cursor = level.cursor;
     app.clamp_and_remember_cursor();
     if app.state.tab == Tab::Plan {
@@ -157,26 +159,26 @@ fn move_cursor_or_scroll<H: Host>(app: &mut App<H>, by: isize) {
 }
 
 /// Shows the cluster after this many steps of the plan.
-fn walk_to_step<H: Host>(app: &mut App<H>, walk: usize) {
+fn walk_to_step<H: Host>(app: &mut App<H>, steps_done: usize) {
     let Some(plan) = app.base.report.whole_plan() else {
         app.show_error("there is no plan to walk: choose a target with Right");
         return;
     };
     let steps = plan.steps.len();
-    if walk > steps {
+    if steps_done > steps {
         app.show_message(format!("that was the last of {steps} steps"));
         return;
     }
     // The steps of a patch change no skew, so they are listed and not applied.
     let planned = app.base.report.plan.as_ref().map_or(0, |plan| plan.steps.len());
-    if walk > planned && app.state.tab != Tab::Plan {
+    if steps_done > planned && app.state.tab != Tab::Plan {
         app.show_message(format!(
-            "step {walk} installs a patch, which changes no skew: see pane 3"
+            "step {steps_done} installs a patch, which changes no skew: see pane 3"
         ));
     }
-    app.state.walk = walk.min(planned);
-    app.state.levels[Tab::Plan.index()][0].cursor = walk;
-    app.request_walked_report();
+    app.state.walk = steps_done.min(planned);
+    app.state.levels[Tab::Plan.index()][0].cursor = steps_done;
+    app.load_report_after_walked_steps();
 }
 
 fn open_row<H: Host>(app: &mut App<H>) {
@@ -209,7 +211,7 @@ fn open_details<H: Host>(app: &mut App<H>) {
 }
 
 fn push_screen<H: Host>(app: &mut App<H>, screen: Screen) {
-    app.state.levels[app.state.tab.index()].push(Level::new(screen));
+    app.state.levels[app.state.tab.index()].push(StackedScreen::new(screen));
     app.refresh_rows();
 }
 
@@ -237,9 +239,9 @@ fn go_back<H: Host>(app: &mut App<H>) -> Effect {
     Effect::None
 }
 
-fn switch_tab<H: Host>(app: &mut App<H>, place: usize) {
-    let leaves_plan = app.state.tab == Tab::Plan && Tab::ALL[place] != Tab::Plan;
-    app.state.tab = Tab::ALL[place];
+fn switch_tab<H: Host>(app: &mut App<H>, tab_index: usize) {
+    let leaves_plan = app.state.tab == Tab::Plan && Tab::ALL[tab_index] != Tab::Plan;
+    app.state.tab = Tab::ALL[tab_index];
     if leaves_plan && app.state.walk > 0 {
         app.state.levels[Tab::Plan.index()].truncate(1);
         walk_to_step(app, 0);
@@ -247,9 +249,9 @@ fn switch_tab<H: Host>(app: &mut App<H>, place: usize) {
     app.refresh_rows();
 }
 
-fn change_target<H: Host>(app: &mut App<H>, up: bool) {
-    let choices::Next::Target(next) = choices::next_target(&app.base.report, up) else {
-        app.show_message(if up {
+fn change_target<H: Host>(app: &mut App<H>, is_higher: bool) {
+    let choices::Next::Target(next) = choices::next_target(&app.base.report, is_higher) else {
+        app.show_message(if is_higher {
             "no target further up"
         } else {
             "today is already shown, without a target"
@@ -261,7 +263,7 @@ fn change_target<H: Host>(app: &mut App<H>, up: bool) {
     app.state.walk = 0;
     app.state.levels[Tab::Plan.index()].truncate(1);
     app.state.levels[Tab::Plan.index()][0].cursor = 0;
-    if !app.request_reports() {
+    if !app.try_reload_reports() {
         app.state.target = before;
         app.state.walk = walk;
     }
@@ -269,7 +271,9 @@ fn change_target<H: Host>(app: &mut App<H>, up: bool) {
 
 /// The names of the nodes in the row under the cursor, sorted.
 pub(super) fn node_names_at_cursor<H: Host>(app: &App<H>) -> Vec<String> {
-    let nodes = app.rows.nodes(app.shown_report(), app.state.list().cursor);
+    let nodes = app
+        .rows
+        .node_indexes_of_row(app.shown_report(), app.state.visible_list_level().cursor);
     let all = &app.shown_report().report.nodes;
     let mut names: Vec<String> = nodes.iter().map(|index| all[*index].name.clone()).collect();
     names.sort();
@@ -278,7 +282,7 @@ pub(super) fn node_names_at_cursor<H: Host>(app: &App<H>) -> Vec<String> {
 
 /// Adds an assumption for the selected nodes, or for the row under the cursor.
 fn start_what_if<H: Host>(app: &mut App<H>) {
-    let cursor = app.state.list().cursor;
+    let cursor = app.state.visible_list_level().cursor;
     if !app.state.selected.is_empty() {
         let names: Vec<String> = app.state.selected.iter().cloned().collect();
         return open_minor_dialog(app, move |minor| WhatIf::for_nodes(names, minor));
@@ -315,7 +319,7 @@ fn start_what_if<H: Host>(app: &mut App<H>) {
 }
 
 /// Opens the input of a minor, with that of the newest apiserver as the default.
-fn open_minor_dialog<H: Host>(app: &mut App<H>, mark: impl FnOnce(Minor) -> WhatIf) {
+fn open_minor_dialog<H: Host>(app: &mut App<H>, what_if_for_minor: impl FnOnce(Minor) -> WhatIf) {
     let report = &app.shown_report().report;
     let first = report
         .control_plane
@@ -326,7 +330,9 @@ fn open_minor_dialog<H: Host>(app: &mut App<H>, mark: impl FnOnce(Minor) -> What
         app.show_error("no version could be read, so there is no minor to assume");
         return;
     };
-    app.state.overlay = Some(Overlay::Minor { of: mark(minor) });
+    app.state.overlay = Some(Overlay::Minor {
+        of: what_if_for_minor(minor),
+    });
 }
 
 fn undo_last_what_if<H: Host>(app: &mut App<H>) {
@@ -334,14 +340,16 @@ fn undo_last_what_if<H: Host>(app: &mut App<H>) {
         app.show_message("there is no what-if to undo");
         return;
     };
-    if app.request_reports() {
+    if app.try_reload_reports() {
         app.show_message(format!("undone: {}={}", last.what, last.minor));
     }
 }
 
 fn sort_by_next_column<H: Host>(app: &mut App<H>) {
-    let screen = app.state.list().screen.clone();
-    let Some(place) = sort_index(&screen) else { return };
+    let screen = app.state.visible_list_level().screen.clone();
+    let Some(place) = sort_slot_of_screen(&screen) else {
+        return;
+    };
     let columns = columns(&screen, app.shown_report());
     let now = app.state.sorts[place].and_then(|sort| columns.iter().position(|it| *it == sort.column));
     let next = columns.get(now.map_or(0, |now| now + 1));
@@ -353,7 +361,7 @@ fn sort_by_next_column<H: Host>(app: &mut App<H>) {
 }
 
 fn reverse_sort_order<H: Host>(app: &mut App<H>) {
-    let Some(place) = sort_index(&app.state.list().screen) else {
+    let Some(place) = sort_slot_of_screen(&app.state.visible_list_level().screen) else {
         return;
     };
     match &mut app.state.sorts[place] {

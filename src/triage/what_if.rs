@@ -53,14 +53,14 @@ impl WhatIf {
     }
 }
 
-pub(super) fn assumptions(marks: &[WhatIf]) -> Vec<Assumption> {
-    marks.iter().flat_map(WhatIf::assumptions).collect()
+pub(super) fn assumptions(what_ifs: &[WhatIf]) -> Vec<Assumption> {
+    what_ifs.iter().flat_map(WhatIf::assumptions).collect()
 }
 
 /// The what-ifs as `--assume` flags.
-pub(super) fn assume_flags(marks: &[WhatIf]) -> String {
+pub(super) fn format_as_assume_flags(what_ifs: &[WhatIf]) -> String {
     // The minor and most selectors need no quotes.
     let flag = |one: Assumption| format!("--assume {}={}", shell_word(&one.selector.to_string()), one.minor);
-    let flags: Vec<String> = assumptions(marks).into_iter().map(flag).collect();
+    let flags: Vec<String> = assumptions(what_ifs).into_iter().map(flag).collect();
     flags.join(" ")
 }

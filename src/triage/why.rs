@@ -8,7 +8,7 @@ use crate::report::{Evidence, Judgement, NodeRow};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
-pub(super) struct Why {
+pub(super) struct BlockReasons {
     kubelet: bool,
     kube_proxy: bool,
     /// Whether a kubelet and its kube-proxy are too far apart.
@@ -25,7 +25,7 @@ pub(super) struct FlaggedNodes<'a> {
 }
 
 impl<'a> FlaggedNodes<'a> {
-    pub(super) fn of(report: &'a Judgement) -> Self {
+    pub(super) fn from_report(report: &'a Judgement) -> Self {
         let pairs = report
             .findings
             .iter()
@@ -38,21 +38,21 @@ impl<'a> FlaggedNodes<'a> {
     }
 }
 
-impl Why {
+impl BlockReasons {
     /// Finds why these nodes hold up the upgrade, today and on the way to the target. Without a target it checks the next
     /// minor, as the verdict line does.
-    pub(super) fn of<'a>(
+    pub(super) fn of_nodes<'a>(
         report: &Judgement,
         nodes: impl Iterator<Item = &'a NodeRow>,
-        named: &FlaggedNodes<'_>,
+        flagged: &FlaggedNodes<'_>,
     ) -> Self {
         let columns = if report.target.is_some() { usize::MAX } else { 1 };
         let (mut why, mut keys) = (Self::default(), HashSet::default());
         for node in nodes {
             let cells = std::iter::once(&node.now).chain(node.hops.iter().take(columns));
             keys.extend(cells.flat_map(|cell| &cell.reasons));
-            why.pair |= named.apart.contains(node.name.as_str());
-            why.risk |= named.at_risk.contains(node.name.as_str());
+            why.pair |= flagged.apart.contains(node.name.as_str());
+            why.risk |= flagged.at_risk.contains(node.name.as_str());
             why.has_static_proxy |= node.kube_proxy.iter().any(|proxy| proxy.workload.is_none());
         }
         for rule in keys.into_iter().filter_map(|key| rules::named(key)) {
@@ -74,7 +74,7 @@ impl Why {
     }
 
     /// Whether the pool holds up the upgrade because of a version, and not only because of a risk.
-    pub(super) fn is_skew(self) -> bool {
+    pub(super) fn involves_version_skew(self) -> bool {
         self.kubelet || self.involves_kube_proxy()
     }
 

@@ -10,7 +10,7 @@ use crate::plan::steps::{Step, StepKind};
 use crate::report::{Assumed, Judgement};
 
 /// What one step does, to one pool or to all.
-pub(super) struct Work<'a> {
+pub(super) struct StepTasks<'a> {
     /// The report whose plan has the step.
     pub(super) report: &'a Judgement,
     pub(super) step: &'a Step,
@@ -20,7 +20,7 @@ pub(super) struct Work<'a> {
     pub(super) notes: Option<Part>,
 }
 
-impl<'a> Work<'a> {
+impl<'a> StepTasks<'a> {
     pub(super) fn of_whole_step(report: &'a Judgement, step: &'a Step) -> Self {
         let advice = report.advice().step(step.number);
         Self {
@@ -33,7 +33,7 @@ impl<'a> Work<'a> {
     }
 
     /// What a step does to one pool. `None` for the pool means the nodes without one.
-    pub(super) fn of(report: &'a Judgement, step: &'a Step, pool: Option<&str>) -> Self {
+    pub(super) fn of_step_for_pool(report: &'a Judgement, step: &'a Step, pool: Option<&str>) -> Self {
         let mut work = Self::of_whole_step(report, step);
         // A DaemonSet or a control plane is upgraded for all pools at once, and a task without nodes is for all of them.
         if step.kind == StepKind::Kubelets {
@@ -61,7 +61,7 @@ impl<'a> Work<'a> {
     }
 
     /// What to do if one of the tasks fails.
-    pub(super) fn recovery(&self) -> impl Iterator<Item = &'a String> {
+    pub(super) fn recovery_instructions(&self) -> impl Iterator<Item = &'a String> {
         let advice = self.report.advice().step(self.step.number);
         let all = advice.into_iter().flat_map(StepAdvice::recovery);
         all.filter(|line| self.tasks.iter().any(|task| task.recovery.contains(line)))
@@ -99,43 +99,43 @@ impl<'a> Work<'a> {
 }
 
 /// The name of the pool or node that a task is for.
-pub(super) fn task_subject_name<'a>(task: &'a Task, unpooled: &'a str) -> Option<&'a str> {
+pub(super) fn task_subject_name<'a>(task: &'a Task, no_pool_label: &'a str) -> Option<&'a str> {
     match task.subject() {
         Subject::Node(name) => Some(name),
-        Subject::Pool => task.pool().or(Some(unpooled)),
+        Subject::Pool => task.pool().or(Some(no_pool_label)),
         _ => None,
     }
 }
 
 /// Whether a block changes nothing, so that the work is in the instruction before it.
-pub(super) fn only_waits(block: &str) -> bool {
-    block
+pub(super) fn only_waits(command_block: &str) -> bool {
+    command_block
         .lines()
         .all(|line| line.starts_with(": ") || line.starts_with("kubectl skew wait "))
 }
 
-/// The steps for a pool, after the first `done` steps of the plan.
+/// The steps for a pool, after the first `steps_done` steps of the plan.
 pub(super) fn steps_for_pool<'a>(
     report: &'a Judgement,
     pool: Option<&'a str>,
-    done: usize,
-) -> impl Iterator<Item = Work<'a>> {
+    steps_done: usize,
+) -> impl Iterator<Item = StepTasks<'a>> {
     let steps = report
         .whole_plan()
         .into_iter()
         .flat_map(|plan| &plan.steps)
-        .skip(done);
+        .skip(steps_done);
     let own = steps.filter(move |step| step.pools.iter().any(|it| it.name.as_deref() == pool));
-    own.map(move |step| Work::of(report, step, pool))
+    own.map(move |step| StepTasks::of_step_for_pool(report, step, pool))
 }
 
 /// The step of the real cluster that makes a pool's what-if true, or why there is none; `None` if the pool has no
 /// what-if. Only the pool's next step counts, because the command of a later one would break the order of the plan.
-pub(super) fn step_for_what_if<'a>(
+pub(super) fn step_that_realizes_what_if<'a>(
     (real, base): (&'a Tables, &Tables),
     pool: &Pool,
     state: &State,
-) -> Option<Result<Work<'a>, String>> {
+) -> Option<Result<StepTasks<'a>, String>> {
     let pool = real.pool(pool.row.name.as_deref()).filter(|_| state.walk == 0)?;
     let is_of_proxies = |assumed: &Assumed| assumed.selector == Component::KubeProxy.name();
     let assumed = base.report.assumed.iter().rfind(|assumed| {
@@ -152,7 +152,7 @@ pub(super) fn step_for_what_if<'a>(
     let next = steps.find(|work| is_of_proxies(assumed) || work.step.kind != StepKind::KubeProxy);
     Some(match next {
         Some(work) if work.step.to == minor => Ok(work),
-        Some(Work { step, .. }) => Err(format!(
+        Some(StepTasks { step, .. }) => Err(format!(
             "the plan takes {what} to {} in step {}, not to {minor}",
             step.to, step.number
         )),

@@ -26,7 +26,7 @@ pub(crate) struct Alarms {
 }
 
 impl Alarms {
-    pub(crate) fn set(
+    pub(crate) fn replace_current(
         &mut self,
         by_condition: impl Iterator<Item = impl IntoIterator<Item = Alarm>>,
         now: Duration,
@@ -46,7 +46,7 @@ impl Alarms {
     }
 
     /// The lines that are due, and were not returned before. At [`Duration::MAX`] all are due.
-    pub(crate) fn due(&mut self, now: Duration) -> impl Iterator<Item = &str> {
+    pub(crate) fn take_due_lines(&mut self, now: Duration) -> impl Iterator<Item = &str> {
         let is_due = move |(it, since): &&(Alarm, Duration)| !it.may_pass || *since + PATIENCE <= now;
         self.current
             .iter()

@@ -51,7 +51,7 @@ pub(crate) enum ConditionError {
 }
 
 fn selector_hint(term: &str) -> String {
-    match nearest(term, Subject::words()) {
+    match nearest(term, Subject::one_word_names()) {
         Some(near) if !term.contains('/') => format!("did you mean {near}? For a pool write pool/NAME"),
         _ => {
             "use node/NAME, pool/NAME, a label KEY=VALUE, daemonset/NAME, nodes, control-plane or a component"
@@ -62,7 +62,7 @@ fn selector_hint(term: &str) -> String {
 
 impl Subject {
     /// The names of the subjects that are written as one word, such as `control-plane`.
-    pub(crate) fn words() -> impl Iterator<Item = &'static str> {
+    pub(crate) fn one_word_names() -> impl Iterator<Item = &'static str> {
         let components = Component::PODS.into_iter().chain([Component::Kubelet]);
         ["control-plane", "nodes"]
             .into_iter()
@@ -176,12 +176,12 @@ pub(super) fn matches_name_pattern(name: &str, pattern: &str) -> bool {
         .map_or(name == pattern, |prefix| name.starts_with(prefix))
 }
 
-/// Whether the selector matches the node. `unpooled` is the pool name of the nodes without a pool.
-pub(super) fn selects_node(selector: &NodeSelector, node: &Node, unpooled: &str) -> bool {
+/// Whether the selector matches the node. `name_for_no_pool` is the pool name of the nodes without a pool.
+pub(super) fn selects_node(selector: &NodeSelector, node: &Node, name_for_no_pool: &str) -> bool {
     match selector {
         NodeSelector::Node(pattern) => matches_name_pattern(&node.name, pattern),
         NodeSelector::Pool(pattern) => {
-            matches_name_pattern(node.pool.as_deref().unwrap_or(unpooled), pattern)
+            matches_name_pattern(node.pool.as_deref().unwrap_or(name_for_no_pool), pattern)
         }
         NodeSelector::Label(..) | NodeSelector::Component(_) => selector.matches(node),
     }

@@ -60,7 +60,7 @@ pub(super) struct Matcher<'a> {
     pub(super) runs: &'a RunningState<'a>,
     pub(super) controllers: &'a [Controller],
     /// The name of the nodes without a pool when the wait began. A pool that disappears does not pass its name to them.
-    pub(super) unpooled: &'a str,
+    pub(super) name_for_no_pool: &'a str,
 }
 
 impl Matcher<'_> {
@@ -79,7 +79,7 @@ impl Matcher<'_> {
         self.condition
             .nodes
             .iter()
-            .all(|term| selects_node(term, node, self.unpooled))
+            .all(|term| selects_node(term, node, self.name_for_no_pool))
     }
 
     fn selected_nodes(&self) -> impl Iterator<Item = &Node> {
@@ -89,7 +89,7 @@ impl Matcher<'_> {
                 && !self
                     .exclude
                     .iter()
-                    .any(|term| selects_node(term, node, self.unpooled))
+                    .any(|term| selects_node(term, node, self.name_for_no_pool))
         })
     }
 
@@ -169,7 +169,7 @@ impl Matcher<'_> {
         })
     }
 
-    pub(super) fn names_ready_node(&self) -> bool {
+    pub(super) fn is_about_one_ready_node(&self) -> bool {
         self.condition.is_about_nodes()
             && self.condition.is_about_one_node()
             && self.selected_nodes().any(|node| !node.is_not_ready())

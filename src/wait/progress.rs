@@ -9,7 +9,7 @@ use crate::inventory::component::{Component, Outside};
 use crate::inventory::gap::{Counted, Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::inventory::runs::RunningState;
-use crate::inventory::selector::{NodeSelector, full_node_name, unpooled};
+use crate::inventory::selector::{NodeSelector, full_node_name, name_for_no_pool};
 use crate::inventory::{Instance, Inventory, Node, ProxyUnit, unlisted};
 use crate::risks::Unchecked;
 
@@ -49,7 +49,7 @@ pub(crate) struct Progress {
     pub(crate) leaving: Vec<String>,
     /// Whether the condition names one node, and that node is Ready. The node then counts although it is marked as
     /// leaving: the autoscaler can leave its taint on a host that stays.
-    names_ready_node: bool,
+    is_about_one_ready_node: bool,
 }
 
 /// Why the list of matches may be incomplete.
@@ -66,7 +66,7 @@ pub(crate) enum Doubt {
 
 impl Progress {
     pub(crate) fn holds(&self) -> bool {
-        (self.names_ready_node || !self.matches.iter().all(|it| self.is_leaving(it)))
+        (self.is_about_one_ready_node || !self.matches.iter().all(|it| self.is_leaving(it)))
             && self.pending().next().is_none()
             && self.doubt.is_none()
     }
@@ -82,7 +82,10 @@ impl Progress {
     }
 
     /// The awaited nodes whose kubelet runs a newer minor than the condition, whether they are Ready or not.
-    pub(crate) fn too_new<'a>(&self, inventory: &'a Inventory) -> impl Iterator<Item = &'a Node> {
+    pub(crate) fn awaited_nodes_newer_than_goal<'a>(
+        &self,
+        inventory: &'a Inventory,
+    ) -> impl Iterator<Item = &'a Node> {
         let awaited = self.matches.iter().filter(|_| self.condition.is_about_nodes());
         awaited
             .filter_map(|it| inventory.node(&it.name))
@@ -132,7 +135,7 @@ impl Wait {
         let runs = RunningState::of(now);
         self.update_steady_nodes(cluster);
         let start = self.start.as_ref().unwrap_or(now);
-        let unpooled = unpooled(&start.nodes);
+        let name_for_no_pool = name_for_no_pool(&start.nodes);
         let mut all = Vec::new();
         for (index, condition) in self.conditions.iter().enumerate() {
             let matcher = Matcher {
@@ -143,7 +146,7 @@ impl Wait {
                 now,
                 runs: &runs,
                 controllers: &cluster.inventory.extras.controllers,
-                unpooled,
+                name_for_no_pool,
             };
             let matches = matcher.matches();
             if self.matched.len() == index {
@@ -174,12 +177,12 @@ impl Wait {
                 is_rollback: self.rollback,
                 doubt: (unread.map(|gap| Doubt::Unread(gap.reason)))
                     .or_else(|| controllers.cloned().map(Doubt::Controllers))
-                    .or_else(|| lost_instances(&matcher)),
+                    .or_else(|| doubt_if_instances_were_lost(&matcher)),
                 more_at_start: Some(self.matched[index])
                     .filter(|then| condition.is_about_nodes() && *then > matches.len()),
                 stalling: stalling.map(|node| node.name.clone()).collect(),
                 leaving: matcher.leaving_nodes().map(|node| node.name.clone()).collect(),
-                names_ready_node: matcher.names_ready_node(),
+                is_about_one_ready_node: matcher.is_about_one_ready_node(),
                 matches,
             });
         }
@@ -196,7 +199,7 @@ impl Wait {
     fn update_steady_nodes(&mut self, Cluster { inventory, .. }: Cluster<'_>) {
         self.steady.retain(|name| {
             let Some(node) = inventory.node(name) else {
-                return inventory.leaves_out(Resource::Nodes);
+                return inventory.may_have_unread(Resource::Nodes);
             };
             !node.is_leaving() && (!node.cordoned || node.upgraders.own.is_drained_by_hand())
         });
@@ -206,7 +209,7 @@ impl Wait {
 }
 
 fn could_hide_match(gap: &Gap, condition: &Condition, now: &Inventory) -> bool {
-    let lacks = |resource| gap.reason.leaves_out(resource);
+    let lacks = |resource| gap.reason.may_have_unread(resource);
     // The pods of one optional namespace are only kube-proxies, and none of them is static.
     let lacks_pods = lacks(Resource::Pods) && gap.required;
     let lacks_named_nodes = lacks(Resource::Nodes) && !condition.nodes.is_empty();
@@ -259,15 +262,16 @@ fn could_hide_daemon_set(gap: &Gap, read: &ReadGap, matcher: &Matcher<'_>, match
         }
 }
 
-/// Whether a kube-proxy or an instance belongs to a DaemonSet outside kube-system that `is_such` accepts.
-fn has_daemon_set_outside_kube_system(inventory: &Inventory, is_such: impl Fn(&Outside) -> bool) -> bool {
+/// Whether a kube-proxy or an instance belongs to a DaemonSet outside kube-system that `is_wanted` accepts.
+fn has_daemon_set_outside_kube_system(inventory: &Inventory, is_wanted: impl Fn(&Outside) -> bool) -> bool {
     let proxies = inventory.nodes.iter().flat_map(|node| &node.proxies);
     let mut proxies = proxies.chain(&inventory.stray_proxies);
     let mut managers = inventory
         .instances
         .iter()
-        .filter_map(|it| inventory.details.outside(it));
-    managers.any(&is_such) || proxies.any(|it| matches!(&it.unit, ProxyUnit::Outside(own) if is_such(own)))
+        .filter_map(|it| inventory.details.daemon_set_outside_kube_system(it));
+    managers.any(&is_wanted)
+        || proxies.any(|it| matches!(&it.unit, ProxyUnit::Outside(own) if is_wanted(own)))
 }
 
 fn could_hide_instance(reason: &GapReason, condition: &Condition, now: &Inventory) -> bool {
@@ -277,14 +281,16 @@ fn could_hide_instance(reason: &GapReason, condition: &Condition, now: &Inventor
         GapReason::Read(ReadGap::SeveralServerVersions { .. }) => {
             condition.covers_component(Component::KubeApiserver)
         }
-        GapReason::Read(_) if reason.leaves_out(Resource::ClusterOperators) => true,
+        GapReason::Read(_) if reason.may_have_unread(Resource::ClusterOperators) => true,
         // A provider's kube-apiservers are never in a dump, so no later dump could end the wait.
         GapReason::FewerApiservers {
             counted: Counted::Input,
             ..
-        } if !now.leaves_out(Resource::Nodes) && !now.nodes.iter().any(Node::is_server) => false,
+        } if !now.may_have_unread(Resource::Nodes) && !now.nodes.iter().any(Node::is_server) => false,
         // Without pods, only the Leases and the server nodes of k3s show that there are more kube-apiservers.
-        GapReason::Read(_) if reason.leaves_out(Resource::Nodes) || reason.leaves_out(Resource::Leases) => {
+        GapReason::Read(_)
+            if reason.may_have_unread(Resource::Nodes) || reason.may_have_unread(Resource::Leases) =>
+        {
             let is_pod = |it: &Instance| it.component == Component::KubeApiserver && it.image.is_some();
             condition.covers_component(Component::KubeApiserver) && !now.instances.iter().any(is_pod)
         }
@@ -296,7 +302,7 @@ fn could_hide_instance(reason: &GapReason, condition: &Condition, now: &Inventor
 
 /// The doubt if fewer instances of a component are seen than when the wait began. An instance that is down has no
 /// version, so the others alone must not end the wait.
-fn lost_instances(matcher: &Matcher<'_>) -> Option<Doubt> {
+fn doubt_if_instances_were_lost(matcher: &Matcher<'_>) -> Option<Doubt> {
     let Matcher {
         condition,
         start,

@@ -188,13 +188,14 @@ fn warning_minutes(states: &[Option<&ObservedNode>]) -> Vec<u64> {
             unread_controllers: None,
         });
         let now = Duration::from_secs(60 * minute);
-        alarms.set(
-            all.iter().map(|it| render::wait::stuck(it, &wait, inventory, "")),
+        alarms.replace_current(
+            all.iter()
+                .map(|it| render::wait::alarms_for_lasting_problems(it, &wait, inventory, "")),
             now,
         );
-        minutes.extend(alarms.due(now).map(|_| minute));
+        minutes.extend(alarms.take_due_lines(now).map(|_| minute));
     }
-    minutes.extend(alarms.due(Duration::MAX).map(|_| TIMEOUT));
+    minutes.extend(alarms.take_due_lines(Duration::MAX).map(|_| TIMEOUT));
     minutes
 }
 
@@ -248,7 +249,7 @@ fn the_timeout_names_what_has_disappeared() {
     ] {
         let now = inventory(states[1].clone());
         assert_eq!(
-            render::wait::not_reached(&progress_after(condition, states), &now),
+            render::wait::why_condition_is_unmet(&progress_after(condition, states), &now),
             format!("{condition} is not reached: {message}")
         );
     }

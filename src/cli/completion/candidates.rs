@@ -24,7 +24,7 @@ const NO_SPACE: u8 = 2;
 const NO_FILES: u8 = 4;
 
 /// Prints the candidates for the last of `words`. Errors are never printed, because the output goes to the shell.
-pub(in crate::cli) fn complete(words: &[OsString]) -> ExitCode {
+pub(in crate::cli) fn print_completions(words: &[OsString]) -> ExitCode {
     let words: Vec<OsString> = if words.is_empty() {
         vec![OsString::new()]
     } else {
@@ -87,7 +87,7 @@ fn with_candidates(command: Command, words: &[OsString]) -> Command {
         .iter()
         .map(|word| word.to_string_lossy().into_owned())
         .collect();
-    let config = kubeconfig::Names::read(flag_value(&flags, "--kubeconfig"));
+    let config = kubeconfig::Names::from_kubeconfig_files(flag_value(&flags, "--kubeconfig"));
     let contexts = fixed_candidates(config.contexts.clone());
     let clusters = fixed_candidates(config.clusters.clone());
     let users = fixed_candidates(config.users.clone());
@@ -126,13 +126,13 @@ fn with_candidates(command: Command, words: &[OsString]) -> Command {
     let command = add(command, "server_version", minors.clone());
     let command = add(command, "kubectl_version", minors);
     let command = add(command, "namespace", namespaces);
-    let command = add(command, "assume", fixed_candidates(assumption_prefixes()));
+    let command = add(command, "assume", fixed_candidates(assume_value_prefixes()));
     let command = add(
         command,
         "exclude",
         fixed_candidates(SELECTORS.map(ToOwned::to_owned)),
     );
-    let command = add(command, "conditions", fixed_candidates(condition_prefixes()));
+    let command = add(command, "conditions", fixed_candidates(wait_condition_prefixes()));
     let formats = Format::ALL.map(|format| format!("{format}="));
     let command = add(command, "output_file", fixed_candidates(formats));
     add(command, "key", fixed_candidates(rule_keys()))
@@ -154,7 +154,7 @@ fn rule_keys() -> impl Iterator<Item = String> {
 const SELECTORS: [&str; 2] = ["node/", "pool/"];
 
 /// The texts that can begin a value of `--assume`, such as `pool/` or `kubelet=`. Names from the cluster are not offered.
-fn assumption_prefixes() -> impl Iterator<Item = String> {
+fn assume_value_prefixes() -> impl Iterator<Item = String> {
     let components = Component::ALL
         .iter()
         .filter(|component| **component != Component::Kubectl)
@@ -163,9 +163,9 @@ fn assumption_prefixes() -> impl Iterator<Item = String> {
 }
 
 /// The texts that can begin a condition of `wait`, such as `pool/` or `kubelet=`.
-fn condition_prefixes() -> impl Iterator<Item = String> {
+fn wait_condition_prefixes() -> impl Iterator<Item = String> {
     let prefixes = SELECTORS.into_iter().chain(["daemonset/"]).map(str::to_owned);
-    prefixes.chain(Subject::words().map(|word| format!("{word}=")))
+    prefixes.chain(Subject::one_word_names().map(|word| format!("{word}=")))
 }
 
 fn likely_minors_now() -> Vec<String> {
@@ -174,10 +174,10 @@ fn likely_minors_now() -> Vec<String> {
 
 /// The minors that a cluster is likely to run or to be upgraded to at this Unix time, newest first. 1.35 was released in
 /// December 2025, and three more follow each year. These are suggestions: any other minor is accepted.
-fn likely_minors_at(second: i64) -> Vec<String> {
+fn likely_minors_at(unix_seconds: i64) -> Vec<String> {
     const DECEMBER_2025: i64 = 1_764_547_200;
     const SECONDS_A_MINOR: i64 = 365 * 86_400 / 3;
-    let newest = 35 + ((second - DECEMBER_2025) / SECONDS_A_MINOR).clamp(0, 1_000);
+    let newest = 35 + ((unix_seconds - DECEMBER_2025) / SECONDS_A_MINOR).clamp(0, 1_000);
     (newest - 6..=newest + 1)
         .rev()
         .map(|minor| format!("1.{minor}"))
@@ -213,7 +213,7 @@ mod tests {
 
     #[test]
     fn what_is_offered_for_an_assumption_begins_one() {
-        for text in assumption_prefixes() {
+        for text in assume_value_prefixes() {
             let whole = if text.ends_with('/') {
                 format!("{text}a=1.36")
             } else {

@@ -24,9 +24,9 @@ pub(super) struct Names {
 impl Names {
     /// The names in the file of `--kubeconfig`, else in the files of `KUBECONFIG`, else in the file of the home
     /// directory.
-    pub(super) fn read(flag: Option<&str>) -> Self {
+    pub(super) fn from_kubeconfig_files(kubeconfig_path: Option<&str>) -> Self {
         let mut names = Self::default();
-        for file in files_of_this_run(flag.map(Path::new)) {
+        for file in files_of_this_run(kubeconfig_path.map(Path::new)) {
             let Ok(read) = Kubeconfig::read(vec![file], true) else {
                 continue;
             };
@@ -99,12 +99,12 @@ mod tests {
         let path = directory.path().join("config");
         let text = "apiVersion: v1\nkind: Config\ncontexts:\n- name: prod\n  context: {cluster: c, user: u}\n- name: dev\nclusters:\n- name: c\nusers: null\n";
         std::fs::write(&path, text).unwrap();
-        let names = Names::read(path.to_str());
+        let names = Names::from_kubeconfig_files(path.to_str());
         assert_eq!(Vec::from_iter(names.contexts), ["dev", "prod"]);
         assert_eq!(Vec::from_iter(names.clusters), ["c"]);
         assert!(names.users.is_empty());
 
         std::fs::write(&path, "contexts: [").unwrap();
-        assert_eq!(Names::read(path.to_str()), Names::default());
+        assert_eq!(Names::from_kubeconfig_files(path.to_str()), Names::default());
     }
 }

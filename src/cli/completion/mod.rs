@@ -1,4 +1,4 @@
-//! Completion: [`candidates`] for the words typed so far, with names of the [`kubeconfig`]; the [`print_or_install_script`] of each
+//! Completion: [`candidates`] for the words typed so far, with names of the [`kubeconfig`]; the [`script`] of each
 //! shell, which quotes what it inserts; and the [`shim`] that kubectl runs.
 
 mod candidates;
@@ -6,5 +6,5 @@ mod kubeconfig;
 mod script;
 mod shim;
 
-pub(super) use candidates::complete;
+pub(super) use candidates::print_completions;
 pub(super) use script::print_or_install_script;

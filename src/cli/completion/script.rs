@@ -12,7 +12,7 @@ pub(in crate::cli) fn print_or_install_script(shell: ShellName, install: bool) -
         ShellName::Zsh => include_str!("kubectl-skew.zsh"),
         ShellName::Fish => include_str!("kubectl-skew.fish"),
         ShellName::PowerShell => include_str!("kubectl-skew.ps1"),
-        ShellName::Kubectl if install => return shim::install(),
+        ShellName::Kubectl if install => return shim::install_kubectl_completion_script(),
         ShellName::Kubectl => shim::TEXT,
     };
     if install {
@@ -21,5 +21,5 @@ pub(in crate::cli) fn print_or_install_script(shell: ShellName, install: bool) -
                 .to_owned(),
         ));
     }
-    output::print(text.as_bytes())
+    output::print_and_succeed(text.as_bytes())
 }

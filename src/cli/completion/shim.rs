@@ -14,7 +14,7 @@ exec kubectl-skew __complete \"$@\"
 ";
 
 /// Writes the script into the directory of the plugin that kubectl runs.
-pub(super) fn install() -> Result<u8, Failure> {
+pub(super) fn install_kubectl_completion_script() -> Result<u8, Failure> {
     // On Windows, kubectl takes the plugin's name for `skew.exe`, and never asks the script about `skew`.
     if cfg!(windows) {
         return Err(Failure::new("kubectl cannot complete plugins on Windows").hint(
@@ -47,7 +47,7 @@ pub(super) fn install() -> Result<u8, Failure> {
             Failure::new(format!("cannot make {} executable", path.display())).because(error.to_string())
         })?;
     }
-    output::print(format!("{}\n", path.display()).as_bytes())
+    output::print_and_succeed(format!("{}\n", path.display()).as_bytes())
 }
 
 /// The first directory of PATH that contains the plugin.

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use clap::ArgMatches;
 
-use super::members::{Member, members};
+use super::members::{Member, members_from_flags};
 use crate::cli::flags::CommandLine;
 use crate::cli::message::{self, Failure};
 use crate::cli::request::Showing;
@@ -22,16 +22,19 @@ use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::{Mode, Source};
 
 /// Judges the clusters that the flags name, shows the reports and returns the exit code.
-pub(in crate::cli) fn judge(flags: &CommandLine, matches: &ArgMatches) -> Result<u8, Failure> {
+pub(in crate::cli) fn judge_and_report_clusters(
+    flags: &CommandLine,
+    matches: &ArgMatches,
+) -> Result<u8, Failure> {
     let options = request::options_from_flags(flags)?;
     let showing = request::showing_from_flags(flags);
-    showing.check_files()?;
+    showing.reject_overwriting_output_files()?;
     for format in std::iter::once(showing.format).chain(showing.files.iter().map(|file| file.format)) {
         fleet::check(format).map_err(|error| crate::cli::usage::usage_error(error.to_string()))?;
     }
     warn_of_ignored_flags(&showing);
-    let members = members(flags, matches)?;
-    let Some(JudgedFleet { fleet, masker, .. }) = judge_all(flags, &members, &options)? else {
+    let members = members_from_flags(flags, matches)?;
+    let Some(JudgedFleet { fleet, masker, .. }) = read_and_judge_clusters(flags, &members, &options)? else {
         return Ok(sources::INTERRUPTED);
     };
     for note in sentences::waiver_notes(fleet.rows.iter().map(|row| &*row.report)) {
@@ -84,7 +87,7 @@ pub(in crate::cli) struct JudgedFleet {
 }
 
 /// Reads and judges all clusters, several at a time. Returns `None` after Ctrl-C.
-pub(in crate::cli) fn judge_all(
+pub(in crate::cli) fn read_and_judge_clusters(
     flags: &CommandLine,
     members: &[Member],
     options: &Options,
@@ -138,17 +141,17 @@ pub(in crate::cli) fn judge_all(
     Ok(Some(JudgedFleet { fleet, masker, kept }))
 }
 
-/// Runs `work` for each cluster on up to `at_a_time` threads, and returns the results in the order of `members`. Returns
+/// Runs `work` for each cluster on up to `max_threads` threads, and returns the results in the order of `members`. Returns
 /// `None` after Ctrl-C.
 fn map_in_parallel<T: Send>(
     members: &[Member],
-    at_a_time: u8,
+    max_threads: u8,
     work: impl Fn(&Member) -> Option<T> + Sync,
 ) -> Option<Vec<T>> {
     let next = AtomicUsize::new(0);
     let done: Vec<Mutex<Option<T>>> = members.iter().map(|_| Mutex::default()).collect();
     std::thread::scope(|scope| {
-        for _ in 0..usize::from(at_a_time).min(members.len()) {
+        for _ in 0..usize::from(max_threads).min(members.len()) {
             scope.spawn(|| {
                 loop {
                     let index = next.fetch_add(1, Ordering::Relaxed);
@@ -187,7 +190,7 @@ pub(in crate::cli) fn judge_member(
 fn read_member(member: &Member) -> Result<Snapshot, Unread> {
     #[cfg(feature = "live")]
     if let Origin::Live { connect, .. } = &member.reading.origin {
-        let stderr = Box::new(message::Prefixed::new(&member.names[0]));
+        let stderr = Box::new(message::PrefixedStderr::new(&member.names[0]));
         return (member.reading).read_with(crate::collect::connect::Console::to(connect.verbosity, stderr));
     }
     member.reading.read().inspect(sources::print_snapshot_warnings)

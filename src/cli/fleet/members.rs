@@ -31,7 +31,10 @@ const SINGLE_CLUSTER_FLAGS: [&str; 6] = [
     "--server-version",
 ];
 
-pub(in crate::cli) fn members(flags: &CommandLine, matches: &ArgMatches) -> Result<Vec<Member>, Failure> {
+pub(in crate::cli) fn members_from_flags(
+    flags: &CommandLine,
+    matches: &ArgMatches,
+) -> Result<Vec<Member>, Failure> {
     let typed = typed_flags_in_groups(matches, &[group::CONNECTION, group::READING, group::GATE]);
     if let Some(flag) = typed
         .iter()
@@ -116,7 +119,10 @@ fn members_from_contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<M
             "no context matches --contexts {}",
             pattern.typed.escape_debug()
         ));
-        let all = format!("kubectl config get-contexts{} lists all", connect.config_flags());
+        let all = format!(
+            "kubectl config get-contexts{} lists all",
+            connect.flags_for_kubectl_config_hint()
+        );
         match nearest(&pattern.typed, names.iter().copied()) {
             Some(near) => failure.hint(format!("did you mean {near}? {all}")),
             None => failure.hint(all),

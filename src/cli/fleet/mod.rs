@@ -5,4 +5,4 @@
 pub(super) mod judge;
 pub(super) mod members;
 
-pub(super) use judge::judge;
+pub(super) use judge::judge_and_report_clusters;

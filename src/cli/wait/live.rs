@@ -9,7 +9,7 @@ use super::{CheckOutcome, NOT_REACHED, Printer};
 use crate::cli::message::{self, Failure};
 use crate::cli::sources::{self, INTERRUPTED};
 use crate::cli::wait_flags::WaitFlags;
-use crate::collect::connect::end_logins;
+use crate::collect::connect::kill_running_credential_plugins;
 use crate::collect::update::Update;
 use crate::judge::{Origin, Reading, Snapshot, Unread, Updates};
 
@@ -49,7 +49,7 @@ pub(super) fn watch_until_conditions_hold(
         let why = match update {
             Ok(Update::Changed(cluster, as_of)) => {
                 never_read = None;
-                if lost.take().is_some() && cluster.is_listed() {
+                if lost.take().is_some() && cluster.has_listed_nodes_and_pods() {
                     message::print_note("the cluster can be read again", true);
                 }
                 let holds = match printer.check_and_print_progress(cluster)? {
@@ -95,13 +95,13 @@ pub(super) fn watch_until_conditions_hold(
             *last = why;
         }
     }
-    if end_logins() {
+    if kill_running_credential_plugins() {
         message::warn("the credential plugin has not ended in time; log in, and then wait again");
     }
     if let Some(failure) = never_read {
         return Err(failure);
     }
-    let code = printer.report_not_reached();
+    let code = printer.print_unmet_conditions_and_return_exit_code();
     if let Some((since, why)) = lost {
         let since = since.strftime("%H:%M:%S UTC");
         message::print_note(

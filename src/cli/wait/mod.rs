@@ -12,7 +12,7 @@ use super::message::{self, Failure};
 use super::usage::usage_error;
 use super::wait_flags::WaitFlags;
 use super::{memory, output, request, sources};
-use crate::ci_commands::{Escapes, without_commands};
+use crate::ci_commands::{Escapes, escape_ci_runner_commands};
 use crate::inventory::assumption::AssumeError;
 use crate::inventory::selector::NodeSelector;
 use crate::inventory::{self, ReadOptions};
@@ -24,14 +24,18 @@ use crate::wait::{Alarm, Alarms, Cluster, Condition, Progress, Wait};
 
 const NOT_REACHED: u8 = 2;
 
-pub(super) fn wait(flags: &CommandLine, matches: &ArgMatches, typed: &WaitFlags) -> Result<u8, Failure> {
-    if typed.fail_on_newer && flags.target.rollback {
+pub(super) fn wait_for_conditions(
+    flags: &CommandLine,
+    matches: &ArgMatches,
+    wait_flags: &WaitFlags,
+) -> Result<u8, Failure> {
+    if wait_flags.fail_on_newer && flags.target.rollback {
         return Err(usage_error(
             "--fail-on-newer cannot be used together with --rollback, which begins at a newer version"
                 .to_owned(),
         ));
     }
-    let conditions = parse_conditions(&typed.conditions)?;
+    let conditions = parse_conditions(&wait_flags.conditions)?;
     let mut reading = reading_for_conditions(flags, matches, &conditions)?;
     let exclude = flags.what_if.exclude.clone();
     let mut printer = Printer {
@@ -44,39 +48,42 @@ pub(super) fn wait(flags: &CommandLine, matches: &ArgMatches, typed: &WaitFlags)
         alarms: Alarms::default(),
         begun: Instant::now(),
         is_watching: false,
-        fails_on_newer: typed.fail_on_newer,
+        fails_on_newer: wait_flags.fail_on_newer,
     };
     #[cfg(feature = "live")]
-    if !typed.timeout.is_zero() && matches!(reading.origin, Origin::Live { .. }) {
-        if typed.settle >= typed.timeout {
+    if !wait_flags.timeout.is_zero() && matches!(reading.origin, Origin::Live { .. }) {
+        if wait_flags.settle >= wait_flags.timeout {
             return Err(usage_error(
                 "--settle must be shorter than --timeout, or the wait could never end in time".to_owned(),
             ));
         }
         printer.is_watching = true;
-        return live::watch_until_conditions_hold(reading, typed, &mut printer);
+        return live::watch_until_conditions_hold(reading, wait_flags, &mut printer);
     }
-    if !typed.settle.is_zero() {
+    if !wait_flags.settle.is_zero() {
         message::warn("--settle is ignored, because -f and --timeout 0 look only once");
     }
     memory::replace_object_cap_with_memory_limit(&mut reading);
     match sources::read_cluster(&reading) {
         Ok(cluster) => Ok(match printer.check_and_print_progress(cluster)? {
             CheckOutcome::Holds => 0,
-            CheckOutcome::Pending => printer.report_not_reached(),
+            CheckOutcome::Pending => printer.print_unmet_conditions_and_return_exit_code(),
             CheckOutcome::TooNew => NOT_REACHED,
         }),
         Err(unread) => sources::exit_code_or_failure(unread),
     }
 }
 
-fn parse_conditions(typed: &[String]) -> Result<Vec<Condition>, Failure> {
-    let parsed = if typed.is_empty() {
+fn parse_conditions(condition_texts: &[String]) -> Result<Vec<Condition>, Failure> {
+    let parsed = if condition_texts.is_empty() {
         Err(Failure::new(
             "no condition: name what to wait for, such as pool/gpu=1.35",
         ))
     } else {
-        let parsed: Result<_, _> = typed.iter().map(|text| text.parse::<Condition>()).collect();
+        let parsed: Result<_, _> = condition_texts
+            .iter()
+            .map(|text| text.parse::<Condition>())
+            .collect();
         parsed.map_err(|error| Failure::from_error(&error))
     };
     parsed.map_err(|failure| failure.hint("see 'kubectl skew wait --help'"))
@@ -142,35 +149,44 @@ impl Printer {
         self.lines.resize(all.len(), String::new());
         for (progress, last) in all.iter().zip(&mut self.lines) {
             let mut parts = vec![render::wait::progress(progress, cluster.source.mode, platform)];
-            parts.extend(render::wait::awaited(progress, &inventory));
+            parts.extend(render::wait::waiting_for_text(progress, &inventory));
             let line = format!("{}\n", visible(&masker.mask(&parts.join("; "))));
             if line != *last {
                 // A closed pipe does not end the wait: the exit code is what the next command depends on.
-                output::write_stdout(without_commands(&line, Escapes::SHOWN).as_bytes())?;
+                output::write_stdout(escape_ci_runner_commands(&line, Escapes::SHOWN).as_bytes())?;
                 *last = line;
             }
         }
         // If the cluster is read only once, a condition that matches nothing needs no warning: the final message reports
         // that.
         let stuck = (all.iter().filter(|it| self.is_watching || !it.matches.is_empty()))
-            .map(|it| render::wait::stuck(it, &self.wait, &inventory, &cluster.source.kubectl_flags))
+            .map(|it| {
+                render::wait::alarms_for_lasting_problems(
+                    it,
+                    &self.wait,
+                    &inventory,
+                    &cluster.source.kubectl_flags,
+                )
+            })
             .map(|own| {
                 own.into_iter().map(|alarm| Alarm {
                     line: masker.mask(&alarm.line),
                     ..alarm
                 })
             });
-        self.alarms.set(stuck, self.begun.elapsed());
+        self.alarms.replace_current(stuck, self.begun.elapsed());
         self.print_due_warnings();
         if self.fails_on_newer
-            && let lines @ [_, ..] = &render::wait::too_new(&all, &inventory, &cluster.source)[..]
+            && let lines @ [_, ..] =
+                &render::wait::too_new_kubelet_messages(&all, &inventory, &cluster.source)[..]
         {
             for line in lines {
                 message::print_note(&masker.mask(line), true);
             }
             return Ok(CheckOutcome::TooNew);
         }
-        let why = |progress: &Progress| masker.mask(&render::wait::not_reached(progress, &inventory));
+        let why =
+            |progress: &Progress| masker.mask(&render::wait::why_condition_is_unmet(progress, &inventory));
         self.not_reached = all.iter().filter(|it| !it.holds()).map(why).collect();
         Ok(if self.not_reached.is_empty() {
             CheckOutcome::Holds
@@ -180,11 +196,13 @@ impl Printer {
     }
 
     fn print_due_warnings(&mut self) {
-        self.alarms.due(self.begun.elapsed()).for_each(message::warn);
+        self.alarms
+            .take_due_lines(self.begun.elapsed())
+            .for_each(message::warn);
     }
 
-    fn report_not_reached(&mut self) -> u8 {
-        self.alarms.due(Duration::MAX).for_each(message::warn);
+    fn print_unmet_conditions_and_return_exit_code(&mut self) -> u8 {
+        self.alarms.take_due_lines(Duration::MAX).for_each(message::warn);
         for line in &self.not_reached {
             message::print_note(line, true);
         }

@@ -30,16 +30,16 @@ pub(crate) struct Address {
 }
 
 impl Address {
-    /// Parses an address; `origin` names it in errors.
-    pub(crate) fn parse(text: &str, origin: &str) -> Result<Self, AddressError> {
-        let shape = || AddressError::Shape(origin.to_owned());
+    /// Parses an address; errors call it `name_in_errors`.
+    pub(crate) fn parse(text: &str, name_in_errors: &str) -> Result<Self, AddressError> {
+        let shape = || AddressError::Shape(name_in_errors.to_owned());
         // "host:8080" would also parse as a scheme and a path, so a scheme must be followed by "://".
         let (scheme, rest) = match text.split_once("://") {
             Some((scheme, rest)) => (scheme.to_ascii_lowercase(), rest),
             None => ("http".to_owned(), text),
         };
         if scheme != "http" && scheme != "https" {
-            return Err(AddressError::Scheme(origin.to_owned()));
+            return Err(AddressError::Scheme(name_in_errors.to_owned()));
         }
         let rest = rest.split('?').next().unwrap_or_default();
         let (authority, path) = rest.find('/').map_or((rest, ""), |at| rest.split_at(at));

@@ -62,11 +62,11 @@ impl Connection {
     }
 
     /// Like [`open_with`](Self::open_with), for a run that connects repeatedly. The first call stores its endpoint in
-    /// `first`, and a later call fails if the kubeconfig leads to another one.
+    /// `first_endpoint`, and a later call fails if the kubeconfig leads to another one.
     pub(crate) fn open_at_same_endpoint(
         options: &ConnectOptions,
         console: Arc<Console>,
-        first: &mut Option<Endpoint>,
+        first_endpoint: &mut Option<Endpoint>,
     ) -> Result<Self, ConnectError> {
         let begun = Instant::now();
         let options = options.clone().without_empty_flags();
@@ -74,7 +74,7 @@ impl Connection {
         let settings = load_settings(&options, &console)?;
         let address = server_address(&settings, &options)?;
         let cluster = &settings.cluster;
-        let proxy = proxy::choose(&address, cluster.proxy_url.as_deref(), |name| {
+        let proxy = proxy::proxy_for_server(&address, cluster.proxy_url.as_deref(), |name| {
             std::env::var(name).ok()
         })?;
         let logins = [
@@ -92,7 +92,7 @@ impl Connection {
             address: address.clone(),
             authority: authority.as_deref().map(tls::decode_bundle),
         };
-        first
+        first_endpoint
             .get_or_insert_with(|| endpoint.clone())
             .check_same_cluster(&endpoint)?;
         let runtime = tokio::runtime::Builder::new_current_thread()
@@ -182,8 +182,8 @@ fn load_settings(options: &ConnectOptions, console: &Console) -> Result<Settings
         console.warn(&format!("no file of KUBECONFIG exists: {}", names.join(", ")));
     }
     if let Some(settings) = Settings::choose(&kubeconfig, options)? {
-        for hidden in
-            (settings.cluster_name.iter()).flat_map(|name| HiddenCluster::all_named(&kubeconfig, name))
+        for hidden in (settings.cluster_name.iter())
+            .flat_map(|name| HiddenCluster::all_with_cluster_name(&kubeconfig, name))
         {
             console.warn(&format!(
                 "{hidden}. To check the hidden one, give its file with --kubeconfig"
@@ -320,9 +320,16 @@ impl Contexts {
     ) -> Option<HiddenCluster> {
         let typed = typed.clone().without_empty_flags();
         HiddenCluster::intended_by_context(&self.kubeconfig, context, &typed)
-            .or_else(|| HiddenCluster::under_same_names(&self.kubeconfig, context))
-            .or_else(|| HiddenCluster::under_same_context_name(&self.kubeconfig, context, checked))
-            .or_else(|| HiddenCluster::with_other_credentials(&self.kubeconfig, context, checked, &typed))
+            .or_else(|| HiddenCluster::find_under_same_context_and_cluster_name(&self.kubeconfig, context))
+            .or_else(|| HiddenCluster::find_under_same_context_name(&self.kubeconfig, context, checked))
+            .or_else(|| {
+                HiddenCluster::find_at_same_server_with_other_credentials(
+                    &self.kubeconfig,
+                    context,
+                    checked,
+                    &typed,
+                )
+            })
     }
 
     /// The connection flags for one context, with the state that all clusters of the run share.

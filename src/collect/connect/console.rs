@@ -7,7 +7,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use jiff::Timestamp;
 
-use crate::ci_commands::{Escapes, without_commands};
+use crate::ci_commands::{Escapes, escape_ci_runner_commands};
 use crate::collect::masking::{Masker, SecretString};
 use crate::progress_line;
 use crate::text::excerpt;
@@ -116,7 +116,7 @@ impl Console {
 impl ConsoleState {
     fn write_line(&mut self, text: &str) {
         let text = self.masker.mask(text);
-        let text = without_commands(&text, Escapes::SHOWN);
+        let text = escape_ci_runner_commands(&text, Escapes::SHOWN);
         // A closed stderr does not end the run.
         let _ = self.out.write_all(format!("{text}\n").as_bytes());
     }

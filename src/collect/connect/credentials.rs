@@ -69,10 +69,14 @@ impl Credentials {
         self.secrets.extend(login.secrets());
     }
 
-    fn set_bearer_token(&mut self, token: SecretString, whose: &str) -> Result<(), CredentialError> {
+    fn set_bearer_token(
+        &mut self,
+        token: SecretString,
+        owner_in_errors: &str,
+    ) -> Result<(), CredentialError> {
         let sendable = |byte: u8| byte == b'\t' || (byte >= 0x20 && byte != 0x7f);
         if !token.expose().bytes().all(sendable) {
-            return Err(CredentialError::BadToken(whose.to_owned()));
+            return Err(CredentialError::BadToken(owner_in_errors.to_owned()));
         }
         self.authorization = Some(SecretString::new(format!("Bearer {}", token.expose())));
         self.secrets.push(token);

@@ -76,7 +76,7 @@ impl ConnectError {
         let is_replaced = options.cluster.is_some() || options.server.is_some() || options.user.is_some();
         let hint = (self.hint_template()?)
             .replace("{minify}", if is_replaced { "" } else { " --minify" })
-            .replace("{config}", &options.config_flags());
+            .replace("{config}", &options.flags_for_kubectl_config_hint());
         Some(hint.replace("{flags}", &options.kubectl_flags()))
     }
 

@@ -48,7 +48,12 @@ impl<'a> Plugin<'a> {
         Self::validate(exec, user, stdin_taken, io::stdin().is_terminal())
     }
 
-    fn validate(exec: &'a Exec, user: &str, stdin_taken: bool, terminal: bool) -> Result<Self, ExecError> {
+    fn validate(
+        exec: &'a Exec,
+        user: &str,
+        stdin_taken: bool,
+        has_terminal: bool,
+    ) -> Result<Self, ExecError> {
         let user = || user.escape_debug().to_string();
         let incomplete = |what: &str| ExecError::Incomplete {
             user: user(),
@@ -73,10 +78,10 @@ impl<'a> Plugin<'a> {
         let mode = exec.interactive_mode.as_deref();
         let interactive = match mode.unwrap_or(if version == V1 { "" } else { "IfAvailable" }) {
             "Never" => false,
-            "IfAvailable" => terminal && !stdin_taken,
-            "Always" if terminal && !stdin_taken => true,
+            "IfAvailable" => has_terminal && !stdin_taken,
+            "Always" if has_terminal && !stdin_taken => true,
             "Always" => {
-                let why = if terminal {
+                let why = if has_terminal {
                     "is read for a flag"
                 } else {
                     "is not a terminal"

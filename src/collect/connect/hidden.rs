@@ -36,7 +36,7 @@ enum Cause {
 impl HiddenCluster {
     /// The clusters of this name in later kubeconfig files that have another server or certificate authority than the
     /// merged entry.
-    pub(super) fn all_named(merged: &Kubeconfig, name: &str) -> impl Iterator<Item = Self> {
+    pub(super) fn all_with_cluster_name(merged: &Kubeconfig, name: &str) -> impl Iterator<Item = Self> {
         let files = merged.unmerged.iter();
         files.filter_map(|(file, own)| Some(Self::new(name, file, why_hidden(merged, own, name)?)))
     }
@@ -103,7 +103,10 @@ impl HiddenCluster {
 
     /// A different cluster that a later file defines with the same context name and the same cluster name. No merged
     /// context leads to it, so a run on many clusters would leave it out.
-    pub(super) fn under_same_names(merged: &Kubeconfig, context: &str) -> Option<Self> {
+    pub(super) fn find_under_same_context_and_cluster_name(
+        merged: &Kubeconfig,
+        context: &str,
+    ) -> Option<Self> {
         let name = merged.contexts.get(context)?.cluster.as_ref()?;
         let mut files = merged.unmerged.iter().filter(|(_, own)| {
             let named = own.contexts.get(context).and_then(|it| it.cluster.as_ref());
@@ -121,18 +124,18 @@ impl HiddenCluster {
     }
 
     /// A cluster of another name that a later file defines under the same context name, as OpenShift's installer does.
-    /// `None` if one of the `checked` contexts leads to that cluster anyway.
-    pub(super) fn under_same_context_name(
+    /// `None` if one of the `checked_contexts` leads to that cluster anyway.
+    pub(super) fn find_under_same_context_name(
         merged: &Kubeconfig,
         context: &str,
-        checked: &[&str],
+        checked_contexts: &[&str],
     ) -> Option<Self> {
         let cluster_of = |context: &str| merged.contexts.get(context)?.cluster.as_ref();
         merged.unmerged.iter().find_map(|(file, own)| {
             let name = own.contexts.get(context)?.cluster.as_ref();
             let name = name.filter(|_| name != cluster_of(context))?;
             let cluster = own.clusters.get(name).or_else(|| merged.clusters.get(name))?;
-            let mut reached = checked
+            let mut reached = checked_contexts
                 .iter()
                 .filter_map(|it| merged.clusters.get(cluster_of(it)?));
             let is_left_out = reached.all(|it| how_clusters_differ(it, cluster).is_some());
@@ -141,15 +144,15 @@ impl HiddenCluster {
     }
 
     /// The cluster of a later file that has this context at the same server, but with credentials that none of the
-    /// `checked` contexts uses there. A proxy may choose the cluster by the credentials.
-    pub(super) fn with_other_credentials(
+    /// `checked_contexts` uses there. A proxy may choose the cluster by the credentials.
+    pub(super) fn find_at_same_server_with_other_credentials(
         merged: &Kubeconfig,
         context: &str,
-        checked: &[&str],
-        typed: &ConnectOptions,
+        checked_contexts: &[&str],
+        typed_flags: &ConnectOptions,
     ) -> Option<Self> {
-        let (first_cluster, first_user) =
-            cluster_and_user_of(merged, merged, context).filter(|_| !flags_replace_credentials(typed))?;
+        let (first_cluster, first_user) = cluster_and_user_of(merged, merged, context)
+            .filter(|_| !flags_replace_credentials(typed_flags))?;
         let files = merged.unmerged.iter();
         let files: Vec<_> = files
             .filter(|(_, own)| own.contexts.contains_key(context))
@@ -165,7 +168,7 @@ impl HiddenCluster {
             let is_renewed = [first_user, user]
                 .iter()
                 .all(|it| it.is_some_and(has_certificate));
-            let mut reached = checked
+            let mut reached = checked_contexts
                 .iter()
                 .filter_map(|it| cluster_and_user_of(merged, merged, it));
             let is_left_out = user.is_some()
@@ -207,14 +210,14 @@ fn server_of_cluster(file: &Kubeconfig, cluster: &str) -> Option<String> {
     normalized_address(file.clusters.get(cluster)?)
 }
 
-/// The cluster and the user that a context of the file `own` means: its own entries, or else the merged ones.
+/// The cluster and the user that a context of `context_file` means: its own entries, or else the merged ones.
 fn cluster_and_user_of<'a>(
     merged: &'a Kubeconfig,
-    own: &'a Kubeconfig,
+    context_file: &'a Kubeconfig,
     context: &str,
 ) -> Option<(&'a ClusterEntry, Option<&'a UserEntry>)> {
-    let ContextEntry { cluster, user, .. } = own.contexts.get(context)?;
-    let files = || [own, merged].into_iter();
+    let ContextEntry { cluster, user, .. } = context_file.contexts.get(context)?;
+    let files = || [context_file, merged].into_iter();
     Some((
         files().find_map(|file| file.clusters.get(cluster.as_ref()?))?,
         files().find_map(|file| file.users.get(user.as_ref()?)),

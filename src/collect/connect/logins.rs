@@ -16,7 +16,7 @@ fn lock_running() -> MutexGuard<'static, BTreeMap<u32, Cleanup>> {
 }
 
 /// Kills all running credential plugins, and returns whether there was one.
-pub(crate) fn end_logins() -> bool {
+pub(crate) fn kill_running_credential_plugins() -> bool {
     let mut running = lock_running();
     let is_any = !running.is_empty();
     running.clear();
@@ -36,7 +36,7 @@ impl RunningLogin {
         }
         let mut running = lock_running();
         #[cfg(unix)]
-        let modes = interactive.then(terminal::modes_to_restore).flatten();
+        let modes = interactive.then(terminal::terminal_modes_to_restore).flatten();
         let child = command.spawn()?;
         let id = child.id().expect("nothing has waited for the child");
         let cleanup = Cleanup {
@@ -81,7 +81,7 @@ impl Drop for Cleanup {
         drop(ProcessGroup::new(self.process.filter(|_| !self.interactive)));
         #[cfg(unix)]
         if self.interactive {
-            terminal::kill_and_restore(self.process, self.modes.as_ref());
+            terminal::kill_plugin_and_restore_terminal(self.process, self.modes.as_ref());
         }
     }
 }
@@ -95,29 +95,29 @@ mod terminal {
 
     /// Whether this process is in the foreground of the terminal. In the background the terminal's modes belong to
     /// another program, and setting them would stop this one.
-    fn is_foreground() -> bool {
+    fn is_in_terminal_foreground() -> bool {
         tcgetpgrp(stdin()) == Ok(getpgrp())
     }
 
     /// The terminal's modes, to be restored after a plugin. `None` in the background, and without echo or line input:
     /// such modes belong to a program such as `watch`, which restores the terminal by itself.
-    pub(super) fn modes_to_restore() -> Option<Termios> {
+    pub(super) fn terminal_modes_to_restore() -> Option<Termios> {
         let is_plain = |it: &Termios| it.local_modes.contains(LocalModes::ECHO | LocalModes::ICANON);
         tcgetattr(stdin())
             .ok()
-            .filter(|it| is_plain(it) && is_foreground())
+            .filter(|it| is_plain(it) && is_in_terminal_foreground())
     }
 
     /// Kills the plugin and restores the terminal's modes. Errors are ignored: the plugin may have ended, or the terminal
     /// may be closed.
-    pub(super) fn kill_and_restore(plugin: Option<u32>, modes: Option<&Termios>) {
+    pub(super) fn kill_plugin_and_restore_terminal(plugin: Option<u32>, modes: Option<&Termios>) {
         let mut when = OptionalActions::Now;
         if let Some(plugin) = plugin.and_then(|id| Pid::from_raw(id.cast_signed())) {
             let _ = kill_process(plugin, Signal::KILL);
             // The shell would show a password that was half typed.
             when = OptionalActions::Flush;
         }
-        if let Some(modes) = modes.filter(|_| is_foreground()) {
+        if let Some(modes) = modes.filter(|_| is_in_terminal_foreground()) {
             let _ = tcsetattr(stdin(), when, modes);
         }
     }

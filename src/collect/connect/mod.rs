@@ -33,7 +33,7 @@ pub(crate) use connection::run_until_ctrl_c;
 pub use console::Console;
 pub(crate) use endpoint::Endpoint;
 pub use error::{ConnectError, ConnectErrorKind};
-pub(crate) use logins::end_logins;
+pub(crate) use logins::kill_running_credential_plugins;
 pub use options::ConnectOptions;
 pub(crate) use options::ReadLimits;
 pub(crate) use options::Shared;

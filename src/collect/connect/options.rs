@@ -111,13 +111,15 @@ impl ConnectOptions {
     }
 
     /// The flags for `kubectl config` in a hint.
-    pub(crate) fn config_flags(&self) -> String {
-        self.run_flags().in_hint(Use::KubectlConfig).to_string()
+    pub(crate) fn flags_for_kubectl_config_hint(&self) -> String {
+        self.run_flags()
+            .shell_text_for_hint(Use::KubectlConfig)
+            .to_string()
     }
 
     /// The flags for any other `kubectl` command in a hint. The flags contain no secret.
     pub(crate) fn kubectl_flags(&self) -> String {
-        self.run_flags().in_hint(Use::Kubectl).to_string()
+        self.run_flags().shell_text_for_hint(Use::Kubectl).to_string()
     }
 }
 

@@ -24,17 +24,17 @@ pub(crate) struct Proxy {
 }
 
 /// Chooses the proxy; `proxy-url` overrides the environment.
-pub(crate) fn choose(
+pub(crate) fn proxy_for_server(
     server: &Address,
     proxy_url: Option<&str>,
-    variable: impl Fn(&str) -> Option<String>,
+    read_env: impl Fn(&str) -> Option<String>,
 ) -> Result<Option<Proxy>, ProxyError> {
     if let Some(url) = proxy_url {
         return Proxy::parse(url, "proxy-url of the kubeconfig", false).map(Some);
     }
     let either = |upper: &str, lower: &str| {
         [upper, lower].into_iter().find_map(|name| {
-            variable(name)
+            read_env(name)
                 .filter(|value| !value.is_empty())
                 .map(|value| (name.to_owned(), value))
         })
@@ -55,12 +55,12 @@ pub(crate) fn choose(
 }
 
 impl Proxy {
-    /// Parses an address; with `lenient`, an address without a scheme means http, as Go reads the environment.
-    fn parse(text: &str, origin: &str, lenient: bool) -> Result<Self, ProxyError> {
-        let shape = || ProxyError::Shape(origin.to_owned());
+    /// Parses an address; with `is_scheme_optional`, an address without a scheme means http, as Go reads the environment.
+    fn parse(text: &str, name_in_errors: &str, is_scheme_optional: bool) -> Result<Self, ProxyError> {
+        let shape = || ProxyError::Shape(name_in_errors.to_owned());
         let (scheme, rest) = match text.split_once("://") {
             Some((scheme, rest)) => (scheme.to_ascii_lowercase(), rest),
-            None if lenient => ("http".to_owned(), text),
+            None if is_scheme_optional => ("http".to_owned(), text),
             None => return Err(shape()),
         };
         let (scheme, default_port) = match scheme.as_str() {
@@ -68,8 +68,8 @@ impl Proxy {
             "https" => ("https", 443),
             "socks5" => ("socks5", 1080),
             // With both spellings of SOCKS 5 the proxy resolves names, as in Go.
-            "socks5h" if lenient => ("socks5", 1080),
-            _ => return Err(ProxyError::Scheme(origin.to_owned())),
+            "socks5h" if is_scheme_optional => ("socks5", 1080),
+            _ => return Err(ProxyError::Scheme(name_in_errors.to_owned())),
         };
         let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
         let (login, host) = Login::split(authority).ok_or_else(shape)?;
@@ -97,13 +97,13 @@ impl Proxy {
 }
 
 /// Whether the proxy of the environment is used for this server, by Go's rules for `NO_PROXY`.
-fn uses_proxy(host: &str, port: u16, exempt: &str) -> bool {
+fn uses_proxy(host: &str, port: u16, no_proxy_list: &str) -> bool {
     let ip: Option<IpAddr> = host.parse().ok();
     if host == "localhost" || ip.is_some_and(|ip| ip.is_loopback()) {
         return false;
     }
     let host = host.to_ascii_lowercase();
-    !exempt
+    !no_proxy_list
         .split(',')
         .any(|entry| matches_no_proxy_entry(&entry.trim().to_ascii_lowercase(), &host, ip, port))
 }
@@ -168,7 +168,7 @@ mod tests {
                 .find(|(key, _)| *key == name)
                 .map(|(_, value)| (*value).to_owned())
         };
-        Ok(choose(&server, proxy_url, variable)?.map(|proxy| proxy.uri.to_string()))
+        Ok(proxy_for_server(&server, proxy_url, variable)?.map(|proxy| proxy.uri.to_string()))
     }
 
     #[test]
@@ -248,7 +248,7 @@ mod tests {
     #[test]
     fn credentials_stand_apart_and_are_never_in_an_error() {
         let server = Address::parse("https://k.example", "--server").unwrap();
-        let proxy = choose(&server, Some("http://ann:p%40ss@p:3128"), |_| None)
+        let proxy = proxy_for_server(&server, Some("http://ann:p%40ss@p:3128"), |_| None)
             .unwrap()
             .unwrap();
         assert_eq!(proxy.uri.to_string(), "http://p:3128/");
@@ -263,7 +263,9 @@ mod tests {
             "socks5h://p",
             "http://",
         ] {
-            let error = choose(&server, Some(url), |_| None).unwrap_err().to_string();
+            let error = proxy_for_server(&server, Some(url), |_| None)
+                .unwrap_err()
+                .to_string();
             assert!(
                 error.starts_with("proxy-url of the kubeconfig") && !error.contains("pw"),
                 "{url}: {error}"

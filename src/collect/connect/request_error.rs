@@ -7,7 +7,7 @@ use std::{fmt, io};
 
 use super::tls::HandshakeError;
 use crate::collect::error_chain::{chain, innermost_message};
-use crate::inventory::read_gap::{ReadFault, bounded_text};
+use crate::inventory::read_gap::{ReadFault, trimmed_excerpt_if_not_empty};
 use crate::text::{excerpt, visible};
 
 /// Why a request failed. Unlike the [`ReadFault`] that it later becomes, it has what retries and hints need, and its
@@ -54,11 +54,15 @@ impl From<&RequestError> for ReadFault {
         match fault {
             RequestError::Status(status) => Self::Status {
                 code: status.code,
-                reason: status.reason.as_deref().and_then(bounded_text).or_else(|| {
-                    let known = http::StatusCode::from_u16(status.code).ok()?;
-                    known.canonical_reason().map(str::to_owned)
-                }),
-                message: status.message.as_deref().and_then(bounded_text),
+                reason: status
+                    .reason
+                    .as_deref()
+                    .and_then(trimmed_excerpt_if_not_empty)
+                    .or_else(|| {
+                        let known = http::StatusCode::from_u16(status.code).ok()?;
+                        known.canonical_reason().map(str::to_owned)
+                    }),
+                message: status.message.as_deref().and_then(trimmed_excerpt_if_not_empty),
                 user: status.user(),
             },
             RequestError::NotKubernetes {
@@ -67,22 +71,22 @@ impl From<&RequestError> for ReadFault {
                 title,
             } => Self::NotKubernetes {
                 code: *code,
-                content_type: bounded_text(content_type),
-                title: title.as_deref().and_then(bounded_text),
+                content_type: trimmed_excerpt_if_not_empty(content_type),
+                title: title.as_deref().and_then(trimmed_excerpt_if_not_empty),
             },
             RequestError::OtherServer { code, to } => Self::OtherServer {
                 code: *code,
-                to: bounded_text(to),
+                to: trimmed_excerpt_if_not_empty(to),
             },
             RequestError::Garbled(detail) => Self::Garbled {
-                detail: bounded_text(detail),
+                detail: trimmed_excerpt_if_not_empty(detail),
             },
             RequestError::Cut => Self::Cut,
             RequestError::TimedOut(within) => Self::TimedOut(*within),
             RequestError::RunTimedOut(within) => Self::RunTimedOut(*within),
             RequestError::Expired(times) => Self::Expired(*times),
             RequestError::NoConnection(fault) => Self::NoConnection {
-                detail: bounded_text(&fault.to_string()),
+                detail: trimmed_excerpt_if_not_empty(&fault.to_string()),
             },
         }
     }

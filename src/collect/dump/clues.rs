@@ -29,7 +29,7 @@ pub(super) enum Clue {
 }
 
 impl Clue {
-    pub(super) const fn is_object(&self) -> bool {
+    pub(super) const fn is_node_or_pod_object(&self) -> bool {
         matches!(self, Self::Node(_) | Self::Pod(_))
     }
 }
@@ -55,34 +55,34 @@ pub(super) struct ClueFinder {
     kind: String,
     is_in_pod: bool,
     is_template: bool,
-    /// Whether a Node or an observed Pod starts in the text. The clue of such an object is near its end, so it is missing
-    /// if the text was cut.
+    /// Whether a Node or an observed Pod starts in the text. The clue of such an object is near its end, so it is
+    /// missing if the text was cut.
     pub(super) has_start: bool,
 }
 
 /// Whether a text contains `kubeletVersion` or `containerStatuses`. Most texts do not, and this search is much faster
 /// than parsing their keys.
-fn may_have_clue_key(text: &[u8]) -> bool {
+fn may_have_node_or_pod_status_key(text: &[u8]) -> bool {
     contains_bytes(text, b"kubeletVersion") || contains_bytes(text, b"containerStatuses")
 }
 
 /// The clues of Nodes and Pods in a whole text.
-pub(super) fn find_in_text(text: &[u8]) -> Vec<Clue> {
-    if !may_have_clue_key(text) && !contains_bytes(text, b"Ready") {
+pub(super) fn find_node_and_pod_clues(text: &[u8]) -> Vec<Clue> {
+    if !may_have_node_or_pod_status_key(text) && !contains_bytes(text, b"Ready") {
         return Vec::new();
     }
     ClueFinder::default().scan_piece(text)
 }
 
 /// Whether a part of a document that may be broken has a Node or a Pod, or the start of one.
-pub(super) fn has_object(text: &[u8]) -> bool {
+pub(super) fn seems_to_hold_node_or_pod(text: &[u8]) -> bool {
     let mut clues = ClueFinder {
         is_template: contains_bytes(text, b"{{"),
         ..ClueFinder::default()
     };
     let mut lines = text.split(|byte| *byte == b'\n');
-    (may_have_clue_key(text) || contains_bytes(text, b"Node") || contains_bytes(text, b"Pod"))
-        && lines.any(|line| clues.scan_piece(line).iter().any(Clue::is_object) || clues.has_start)
+    (may_have_node_or_pod_status_key(text) || contains_bytes(text, b"Node") || contains_bytes(text, b"Pod"))
+        && lines.any(|line| clues.scan_piece(line).iter().any(Clue::is_node_or_pod_object) || clues.has_start)
 }
 
 impl ClueFinder {
@@ -273,7 +273,7 @@ mod tests {
             yaml.replace("name", "\u{1b}[36mname\u{1b}[0m"),
         ] {
             assert_eq!(
-                find_in_text(text.as_bytes()),
+                find_node_and_pod_clues(text.as_bytes()),
                 [Clue::Node(vec!["a".to_owned()])],
                 "{text}"
             );
@@ -281,7 +281,7 @@ mod tests {
         let pod = [Clue::Pod(Some(("n".to_owned(), "p".to_owned())))];
         for list in ["containerStatuses: [{}]", "containerStatuses:\n- name: c"] {
             let text = format!("metadata: {{name: p, namespace: n}}\nenv: [{{name: x}}]\n{list}");
-            assert_eq!(find_in_text(text.as_bytes()), pod, "{text}");
+            assert_eq!(find_node_and_pod_clues(text.as_bytes()), pod, "{text}");
         }
     }
 
@@ -298,7 +298,7 @@ mod tests {
             r#"{"show": {"containerStatuses": null}}"#,
             "All nodes are Ready on v1.30.1.",
         ] {
-            assert_eq!(find_in_text(text.as_bytes()), [], "{text}");
+            assert_eq!(find_node_and_pod_clues(text.as_bytes()), [], "{text}");
         }
     }
 }

@@ -114,20 +114,20 @@ impl<T: Named> Copies<T> {
         let key = self.name_hash(object.meta());
         let index = match self.known.get(&key) {
             None => {
-                self.keep(key, object, at);
+                self.store_as_newest_copy(key, object, at);
                 return Ok(());
             }
             Some(NewestCopy::PassedOver(version, first)) => {
                 // The earlier copy was ignored and this copy is not, so they differ: only one of them may be a
                 // component's pod.
-                match compare_second_to_first(*version, numeric_resource_version(object.meta())) {
+                match compare_second_version_to_first(*version, numeric_resource_version(object.meta())) {
                     Some(Ordering::Greater) => {
-                        self.count_repeated(object.meta());
-                        self.keep(key, object, at);
+                        self.count_duplicate_copy(object.meta());
+                        self.store_as_newest_copy(key, object, at);
                         return Ok(());
                     }
                     Some(Ordering::Less) => {
-                        self.count_repeated(object.meta());
+                        self.count_duplicate_copy(object.meta());
                         return Ok(());
                     }
                     Some(Ordering::Equal) | None => {
@@ -142,16 +142,17 @@ impl<T: Named> Copies<T> {
             Some(NewestCopy::Kept(index)) => *index,
         };
         let Some((first, first_at)) = &self.objects[index] else {
-            self.keep(key, object, at);
+            self.store_as_newest_copy(key, object, at);
             return Ok(());
         };
         let (old, new) = (first.meta(), object.meta());
         self.contradictions
             .record_if_uids_differ(self.kind, (old, first_at), (new, &at));
-        let order = compare_second_to_first(numeric_resource_version(old), numeric_resource_version(new));
+        let order =
+            compare_second_version_to_first(numeric_resource_version(old), numeric_resource_version(new));
         match order {
             Some(Ordering::Equal) | None => {
-                if differs(first, object) {
+                if differ_beyond_version_and_uid(first, object) {
                     let label = full_name(self.kind, old.namespace.as_deref(), &old.name);
                     return Err(DumpError::Ambiguous {
                         object: label,
@@ -161,11 +162,11 @@ impl<T: Named> Copies<T> {
                 }
             }
             Some(Ordering::Greater) => {
-                self.count_repeated(object.meta());
+                self.count_duplicate_copy(object.meta());
                 self.objects[index] = Some((object, at));
             }
             // The older copy is ignored.
-            Some(Ordering::Less) => self.count_repeated(object.meta()),
+            Some(Ordering::Less) => self.count_duplicate_copy(object.meta()),
         }
         Ok(())
     }
@@ -179,7 +180,7 @@ impl<T: Named> Copies<T> {
                 self.known.insert(key, NewestCopy::PassedOver(version, at));
             }
             Some(NewestCopy::PassedOver(known, first)) => {
-                if compare_second_to_first(*known, version) == Some(Ordering::Greater) {
+                if compare_second_version_to_first(*known, version) == Some(Ordering::Greater) {
                     (*known, *first) = (version, at);
                 }
             }
@@ -188,13 +189,13 @@ impl<T: Named> Copies<T> {
                 let Some((first, first_at)) = &self.objects[index] else {
                     return Ok(());
                 };
-                match compare_second_to_first(numeric_resource_version(first.meta()), version) {
+                match compare_second_version_to_first(numeric_resource_version(first.meta()), version) {
                     Some(Ordering::Greater) => {
-                        self.count_repeated(meta);
+                        self.count_duplicate_copy(meta);
                         self.objects[index] = None;
                         self.known.insert(key, NewestCopy::PassedOver(version, at));
                     }
-                    Some(Ordering::Less) => self.count_repeated(meta),
+                    Some(Ordering::Less) => self.count_duplicate_copy(meta),
                     Some(Ordering::Equal) | None => {
                         return Err(DumpError::Ambiguous {
                             object: self.full_name_of(meta),
@@ -208,12 +209,12 @@ impl<T: Named> Copies<T> {
         Ok(())
     }
 
-    fn keep(&mut self, key: u64, object: T, at: At) {
-        self.known.insert(key, NewestCopy::Kept(self.objects.len()));
+    fn store_as_newest_copy(&mut self, name_hash: u64, object: T, at: At) {
+        self.known.insert(name_hash, NewestCopy::Kept(self.objects.len()));
         self.objects.push(Some((object, at)));
     }
 
-    fn count_repeated(&mut self, meta: &Meta) {
+    fn count_duplicate_copy(&mut self, meta: &Meta) {
         let kind = self.kind;
         let (count, _) = self
             .repeated
@@ -261,7 +262,7 @@ impl<T: Named> Copies<T> {
 }
 
 /// Whether two copies differ in more than their resourceVersion and uid.
-fn differs<T: Named>(first: &T, mut second: T) -> bool {
+fn differ_beyond_version_and_uid<T: Named>(first: &T, mut second: T) -> bool {
     let old = first.meta();
     let (version, uid) = (old.resource_version.clone(), old.uid.clone());
     let meta = second.meta_mut();
@@ -275,7 +276,7 @@ fn numeric_resource_version(meta: &Meta) -> Option<u64> {
 }
 
 /// How the second resourceVersion compares with the first, if both are known.
-fn compare_second_to_first(first: Option<u64>, second: Option<u64>) -> Option<Ordering> {
+fn compare_second_version_to_first(first: Option<u64>, second: Option<u64>) -> Option<Ordering> {
     Some(second?.cmp(&first?))
 }
 

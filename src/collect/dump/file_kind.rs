@@ -92,8 +92,8 @@ fn without_compression_ending(name: &str) -> &str {
 }
 
 /// Whether this is an auxiliary file that a support bundle tool writes beside its lists of Nodes and Pods. Such a file
-/// may be empty or cut, or show the cluster at another time, so it counts as a log. `path` begins inside an archive, or a
-/// directory that `-f` names.
+/// may be empty or cut, or show the cluster at another time, so it counts as a log. `path` begins inside an archive, or
+/// a directory that `-f` names.
 pub(super) fn is_auxiliary_bundle_file(path: &str) -> bool {
     let parts: Vec<&str> = path.split(['/', '\\']).collect();
     let is_rotation = |c: char| c.is_ascii_digit() || matches!(c, '.' | '-');
@@ -141,8 +141,8 @@ impl FileKind {
     }
 }
 
-fn is_one_of(words: &str, word: &str) -> bool {
-    words.split(' ').any(|known| known == word)
+fn is_one_of(space_separated_words: &str, word: &str) -> bool {
+    space_separated_words.split(' ').any(|known| known == word)
 }
 
 #[cfg(test)]

@@ -81,14 +81,14 @@ impl Documents<'_, '_, '_, '_> {
         self.syntax_error_at(at, expected)
     }
 
-    fn cut_error(&self, inside: &str) -> DumpError {
+    fn unexpected_end_error(&self, enclosing_description: &str) -> DumpError {
         DumpError::Cut {
             at: self.buffer.place_at(self.buffer.rest().len()),
-            inside: inside.to_owned(),
+            inside: enclosing_description.to_owned(),
         }
     }
 
-    fn read_more(&mut self, inside: &str) -> Result<(), DumpError> {
+    fn read_more(&mut self, enclosing_description: &str) -> Result<(), DumpError> {
         if self.buffer.rest().len() > MAX_OBJECT << 20 {
             return Err(DumpError::TooLarge {
                 at: self.buffer.place_at(0),
@@ -97,18 +97,22 @@ impl Documents<'_, '_, '_, '_> {
         }
         match self.buffer.read_more() {
             Ok(true) => Ok(()),
-            Ok(false) => Err(self.cut_error(inside)),
+            Ok(false) => Err(self.unexpected_end_error(enclosing_description)),
             Err(error) => Err(super::unpack::read_error(self.buffer, error)),
         }
     }
 
     /// The next byte that is not white space, and its offset.
-    fn next_non_space(&mut self, mut at: usize, inside: &str) -> Result<(usize, u8), DumpError> {
+    fn next_non_space(
+        &mut self,
+        mut at: usize,
+        enclosing_description: &str,
+    ) -> Result<(usize, u8), DumpError> {
         loop {
             match self.buffer.rest().get(at) {
                 Some(b' ' | b'\n' | b'\r' | b'\t') => at += 1,
                 Some(byte) => return Ok((at, *byte)),
-                None => self.read_more(inside)?,
+                None => self.read_more(enclosing_description)?,
             }
         }
     }
@@ -117,7 +121,7 @@ impl Documents<'_, '_, '_, '_> {
     fn decode_value<T: for<'de> Deserialize<'de>>(
         &mut self,
         at: usize,
-        inside: &str,
+        enclosing_description: &str,
     ) -> Result<(T, usize), DumpError> {
         loop {
             let rest = self.buffer.rest();
@@ -132,22 +136,22 @@ impl Documents<'_, '_, '_, '_> {
                 Some(Err(error)) if !ends_too_early(&rest[at..], &error) => {
                     return Err(self.error_from_decoder(at, &error));
                 }
-                Some(_) | None => self.read_more(inside)?,
+                Some(_) | None => self.read_more(enclosing_description)?,
             }
         }
     }
 
     /// Reads the key that starts at an offset; returns the offset of its value.
-    fn read_key(&mut self, at: usize, inside: &str) -> Result<(String, usize), DumpError> {
+    fn read_key(&mut self, at: usize, enclosing_description: &str) -> Result<(String, usize), DumpError> {
         if self.buffer.rest()[at] != b'"' {
             return Err(self.syntax_error_at(at, "a key"));
         }
-        let (key, end) = self.decode_value(at, inside)?;
-        let (colon, byte) = self.next_non_space(end, inside)?;
+        let (key, end) = self.decode_value(at, enclosing_description)?;
+        let (colon, byte) = self.next_non_space(end, enclosing_description)?;
         if byte != b':' {
             return Err(self.syntax_error_at(colon, "\":\""));
         }
-        let (value, _) = self.next_non_space(colon + 1, inside)?;
+        let (value, _) = self.next_non_space(colon + 1, enclosing_description)?;
         Ok((key, value))
     }
 
@@ -155,17 +159,17 @@ impl Documents<'_, '_, '_, '_> {
     fn read_element(
         &mut self,
         list: Option<&TypeMeta>,
-        undecided: &mut PendingItems,
-        level: usize,
+        items_awaiting_kind: &mut PendingItems,
+        nesting_depth: usize,
     ) -> Result<(), DumpError> {
-        if level > MAX_LEVELS {
+        if nesting_depth > MAX_LEVELS {
             return Err(self.syntax_error_at(0, "lists nested less deep"));
         }
         match self.buffer.rest().first() {
-            Some(b'{') => self.read_object(list, undecided, level),
+            Some(b'{') => self.read_object(list, items_awaiting_kind, nesting_depth),
             Some(b'[') if list.is_none() => {
                 self.buffer.consume(1);
-                self.read_elements(None, undecided, "an array", level)
+                self.read_elements(None, items_awaiting_kind, "an array", nesting_depth)
             }
             // The JSON may have been converted from YAML, where the user sees neither this quotation mark nor this
             // bracket. So the error names the type.
@@ -190,22 +194,22 @@ impl Documents<'_, '_, '_, '_> {
     fn read_elements(
         &mut self,
         list: Option<&TypeMeta>,
-        undecided: &mut PendingItems,
-        inside: &str,
-        level: usize,
+        items_awaiting_kind: &mut PendingItems,
+        enclosing_description: &str,
+        nesting_depth: usize,
     ) -> Result<(), DumpError> {
-        let (at, first) = self.next_non_space(0, inside)?;
+        let (at, first) = self.next_non_space(0, enclosing_description)?;
         self.buffer.consume(at);
         if first == b']' {
             self.buffer.consume(1);
             return Ok(());
         }
         loop {
-            self.read_element(list, undecided, level + 1)?;
-            let (at, byte) = self.next_non_space(0, inside)?;
+            self.read_element(list, items_awaiting_kind, nesting_depth + 1)?;
+            let (at, byte) = self.next_non_space(0, enclosing_description)?;
             match byte {
                 b',' => {
-                    let (at, _) = self.next_non_space(at + 1, inside)?;
+                    let (at, _) = self.next_non_space(at + 1, enclosing_description)?;
                     self.buffer.consume(at);
                 }
                 b']' => {
@@ -221,25 +225,25 @@ impl Documents<'_, '_, '_, '_> {
     fn read_object(
         &mut self,
         list: Option<&TypeMeta>,
-        undecided: &mut PendingItems,
-        level: usize,
+        items_awaiting_kind: &mut PendingItems,
+        nesting_depth: usize,
     ) -> Result<(), DumpError> {
-        let inside = "an object";
+        let enclosing_description = "an object";
         let mut members = Vec::new();
-        let (mut at, mut byte) = self.next_non_space(1, inside)?;
+        let (mut at, mut byte) = self.next_non_space(1, enclosing_description)?;
         while byte != b'}' {
-            let (key, start) = self.read_key(at, inside)?;
+            let (key, start) = self.read_key(at, enclosing_description)?;
             if key == "items" && self.buffer.rest()[start] == b'[' {
-                return self.read_list(&members, start, level);
+                return self.read_list(&members, start, nesting_depth);
             }
-            let (IgnoredAny, end) = self.decode_value(start, inside)?;
+            let (IgnoredAny, end) = self.decode_value(start, enclosing_description)?;
             if Parts::KEYS.contains(&key.as_str())
                 || ListSoFar::is_kept_key(&key)
                 || is_server_version_key(&key)
             {
                 members.push((key, start..end));
             }
-            (at, byte) = self.read_after_member(end, inside)?;
+            (at, byte) = self.find_next_key_or_closing_brace(end, enclosing_description)?;
         }
         let place = self.buffer.place_at(0);
         let text = utf8_slice(self.buffer, 0..at + 1)?;
@@ -250,7 +254,9 @@ impl Documents<'_, '_, '_, '_> {
             self.error_from_decoder(text.substr_range(value).map_or(0, |it| it.start), &error)
         })?;
         match list {
-            Some(list) => self.objects.add_list_item(&parts, text, list, undecided, place)?,
+            Some(list) => self
+                .objects
+                .add_list_item(&parts, text, list, items_awaiting_kind, place)?,
             None if parts.kind.is_none() && parts.is_version => {
                 self.objects.add_version_answer(text, place)?;
             }
@@ -272,10 +278,14 @@ impl Documents<'_, '_, '_, '_> {
     }
 
     /// Reads what follows a member: the next key, or the brace that closes the object.
-    fn read_after_member(&mut self, end: usize, inside: &str) -> Result<(usize, u8), DumpError> {
-        match self.next_non_space(end, inside)? {
+    fn find_next_key_or_closing_brace(
+        &mut self,
+        end: usize,
+        enclosing_description: &str,
+    ) -> Result<(usize, u8), DumpError> {
+        match self.next_non_space(end, enclosing_description)? {
             (at, b'}') => Ok((at, b'}')),
-            (at, b',') => match self.next_non_space(at + 1, inside)? {
+            (at, b',') => match self.next_non_space(at + 1, enclosing_description)? {
                 (at, b'}') => Err(self.syntax_error_at(at, "a key after the comma")),
                 next => Ok(next),
             },
@@ -283,40 +293,45 @@ impl Documents<'_, '_, '_, '_> {
         }
     }
 
-    /// Reads a list item by item, then its remaining members. `open` is the offset of the `[` of `items`, and `before`
-    /// has the members that precede it.
+    /// Reads a list item by item, then its remaining members. `items_bracket_offset` is the offset of the `[` of
+    /// `items`, and `members_before_items` has the members that precede it.
     fn read_list(
         &mut self,
-        before: &[(String, Range<usize>)],
-        open: usize,
-        level: usize,
+        members_before_items: &[(String, Range<usize>)],
+        items_bracket_offset: usize,
+        nesting_depth: usize,
     ) -> Result<(), DumpError> {
-        let inside = "a list (its kind, which kubectl writes after the items, is missing)";
+        let enclosing_description = "a list (its kind, which kubectl writes after the items, is missing)";
         let place = self.buffer.place_at(0);
         let mut list = ListSoFar::default();
-        for (key, range) in before {
+        for (key, range) in members_before_items {
             self.add_list_member(&mut list, key, range.clone())?;
         }
-        let text = utf8_slice(self.buffer, 0..open)?;
+        let text = utf8_slice(self.buffer, 0..items_bracket_offset)?;
         if list.saved.is_none() {
             self.objects.add_clues_from_unknown_form(text, &place)?;
         }
         let head = self.decode_list_head(&list)?;
-        self.buffer.consume(open + 1);
-        let mut undecided = PendingItems::default();
+        self.buffer.consume(items_bracket_offset + 1);
+        let mut items_awaiting_kind = PendingItems::default();
         let type_meta = TypeMeta {
             kind: head.kind,
             api_version: head.api_version,
             is_saved: list.saved.is_some(),
         };
-        self.read_elements(Some(&type_meta), &mut undecided, inside, level)?;
-        let (mut at, mut byte) = self.read_after_member(0, inside)?;
+        self.read_elements(
+            Some(&type_meta),
+            &mut items_awaiting_kind,
+            enclosing_description,
+            nesting_depth,
+        )?;
+        let (mut at, mut byte) = self.find_next_key_or_closing_brace(0, enclosing_description)?;
         while byte != b'}' {
-            let (key, start) = self.read_key(at, inside)?;
+            let (key, start) = self.read_key(at, enclosing_description)?;
             if key == "items" {
                 return Err(self.syntax_error_at(start, "the members of a list once each"));
             }
-            let (IgnoredAny, end) = self.decode_value(start, inside)?;
+            let (IgnoredAny, end) = self.decode_value(start, enclosing_description)?;
             let text = utf8_slice(self.buffer, 0..end)?;
             if key != MEMBER {
                 self.objects
@@ -324,11 +339,12 @@ impl Documents<'_, '_, '_, '_> {
             }
             self.add_list_member(&mut list, &key, start..end)?;
             self.buffer.consume(end);
-            (at, byte) = self.read_after_member(0, inside)?;
+            (at, byte) = self.find_next_key_or_closing_brace(0, enclosing_description)?;
         }
         let head = self.decode_list_head(&list)?;
         self.buffer.consume(at + 1);
-        self.objects.end_list(&head, undecided, list.saved, &place)
+        self.objects
+            .end_list(&head, items_awaiting_kind, list.saved, &place)
     }
 
     fn add_list_member(

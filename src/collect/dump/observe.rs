@@ -36,8 +36,8 @@ pub fn observe(request: &DumpRequest) -> Result<(Observed, DumpSource), DumpErro
     observe_from(request, Box::new(io::stdin()), FREE, Cap::default())
 }
 
-/// Like [`observe`], with a reader for [`Input::Stdin`], the size below which the compression ratio is not checked, and a
-/// cap.
+/// Like [`observe`], with a reader for [`Input::Stdin`], the size below which the compression ratio is not checked, and
+/// a cap.
 pub fn observe_from(
     request: &DumpRequest,
     stdin: Box<dyn Read + '_>,
@@ -88,7 +88,7 @@ pub fn observe_from(
             }
         });
     }
-    objects.finish(DumpSource {
+    objects.into_observed_and_source(DumpSource {
         files,
         skipped: without_objects.total + by_name.total + unreadable.total + expected,
         ..DumpSource::default()
@@ -103,7 +103,7 @@ struct SkippedFiles {
 }
 
 impl SkippedFiles {
-    fn add(&mut self, name: &str, why: &str) {
+    fn record_file(&mut self, name: &str, why: &str) {
         self.total += 1;
         if self.first.len() < NAMED_FILES {
             self.first.push((name.to_owned(), why.to_owned()));
@@ -141,7 +141,7 @@ impl Reading<'_> {
         }
         let mut lines = head.split(|byte| *byte == b'\n');
         let has_failed = head.trim_ascii().is_empty() && begins_with_nodes_or_pods(name)
-            || lines.any(|line| stream::list_error(line).is_some());
+            || lines.any(|line| stream::node_or_pod_list_error_message(line).is_some());
         let (at, mut has_clues) = (At::start(name), false);
         // A binary file is not searched, because a program may contain an example of a Node.
         if is_text || !head.contains(&0) {
@@ -157,11 +157,11 @@ impl Reading<'_> {
         if has_clues {
             let why =
                 "it seems to hold Nodes or Pods, but a file with this ending is read only if -f names it";
-            self.unreadable.add(name, why);
+            self.unreadable.record_file(name, why);
         } else if is_macos_metadata(name) {
             self.expected += 1;
         } else if version.is_none() {
-            self.by_name.add(name, "");
+            self.by_name.record_file(name, "");
         }
         version.map_or(Ok(()), |version| self.objects.add_server_version(version, at))
     }
@@ -170,11 +170,11 @@ impl Reading<'_> {
         &mut self,
         name: &str,
         mut buffer: TextBuffer<'_>,
-        is_named: bool,
+        is_given_directly: bool,
     ) -> Result<(), DumpError> {
         let objects = &mut self.objects;
         let head = buffer.rest()[..buffer.rest().len().min(cut_list::HEAD)].to_vec();
-        let (held, read) = stream::read(&mut buffer, objects, is_named);
+        let (held, read) = stream::collect_objects_from_text(&mut buffer, objects, is_given_directly);
         let is_manifest = FileKind::of(name) == FileKind::Manifest;
         // A failed kubectl leaves an empty file, an error, or a text that ends before its first Node or Pod.
         let has_failed = objects.has_error
@@ -192,7 +192,7 @@ impl Reading<'_> {
                 .inputs
                 .iter()
                 .any(|input| is_in_top_level_nodes_folder(name, &input.name()));
-        if !is_named
+        if !is_given_directly
             && !objects.text_has_node_or_pod()
             && (held.has_broken_object
                 || has_failed && is_named_for_nodes_or_pods(name)
@@ -203,25 +203,29 @@ impl Reading<'_> {
         }
         match read {
             Ok(()) if objects.text_has_useful_object() => {}
-            Ok(()) if is_named && !held.has_document => return Err(no_document_error(name, held, &buffer)),
-            Err(error) if is_named || !error.is_content_error() || objects.text_has_node_or_pod() => {
+            Ok(()) if is_given_directly && !held.has_document => {
+                return Err(no_document_error(name, held, &buffer));
+            }
+            Err(error)
+                if is_given_directly || !error.is_content_error() || objects.text_has_node_or_pod() =>
+            {
                 return Err(error);
             }
             Err(error) if held.has_broken_object && (held.is_dump || is_manifest) => return Err(error),
-            Ok(()) if !is_named && objects.has_kind => self.expected += 1,
-            Ok(()) | Err(DumpError::NotObjects { .. }) => self.without_objects.add(name, ""),
-            Err(error) => self.unreadable.add(name, &error.to_string()),
+            Ok(()) if !is_given_directly && objects.has_kind => self.expected += 1,
+            Ok(()) | Err(DumpError::NotObjects { .. }) => self.without_objects.record_file(name, ""),
+            Err(error) => self.unreadable.record_file(name, &error.to_string()),
         }
         Ok(())
     }
 }
 
 /// The error for a file that `-f` names and that contains no document.
-fn no_document_error(file: &str, held: TextSummary, buffer: &TextBuffer<'_>) -> DumpError {
-    let found = match held.other_output {
+fn no_document_error(file: &str, summary: TextSummary, buffer: &TextBuffer<'_>) -> DumpError {
+    let found = match summary.other_output {
         Some(output) => output,
         None if buffer.has_reached_limit() => "none in its first 100 MiB",
-        None if held.any => "text of another kind",
+        None if summary.any => "text of another kind",
         None => {
             return DumpError::Empty {
                 file: file.to_owned(),
@@ -240,24 +244,28 @@ impl FileVisitor for Reading<'_> {
         if base_name(name) == "logs.txt" {
             self.expected += 1;
         } else if !is_wanted {
-            self.by_name.add(name, "");
+            self.by_name.record_file(name, "");
         }
         is_wanted
     }
 
     fn skip_auxiliary_file(&mut self, name: &str) {
-        self.by_name.add(name, "");
+        self.by_name.record_file(name, "");
     }
 
     fn read_text(&mut self, found: FoundFile<'_>) -> Result<(), DumpError> {
-        let FoundFile { name, text, is_named } = found;
+        let FoundFile {
+            name,
+            text,
+            is_given_directly,
+        } = found;
         self.objects.begin_text();
         let mut buffer = TextBuffer::new(text, name.as_str().into(), Lines::Original);
         let begun = buffer
             .peek_byte(UTF16_HEAD)
             .map_err(|error| read_error(&buffer, error));
         if let Some(error) = stray_bytes::utf16_without_bom_error(buffer.rest(), At::start(&name)) {
-            if is_named {
+            if is_given_directly {
                 return Err(error);
             }
             self.skip_unreadable_file(&name, Skipped::Broken, &error.to_string());
@@ -267,8 +275,8 @@ impl FileVisitor for Reading<'_> {
                     .add_clue(clue, &at, ClueSource::File(Skipped::Broken))
             });
         }
-        if is_named || !matches!(FileKind::of(&name), FileKind::Text | FileKind::Other) {
-            return begun.and_then(|_| self.read_documents(&name, buffer, is_named));
+        if is_given_directly || !matches!(FileKind::of(&name), FileKind::Text | FileKind::Other) {
+            return begun.and_then(|_| self.read_documents(&name, buffer, is_given_directly));
         }
         match begun.and_then(|_| self.search_non_dump_file(&name, buffer)) {
             Err(error @ (DumpError::Cut { .. } | DumpError::Broken { .. }))
@@ -282,7 +290,7 @@ impl FileVisitor for Reading<'_> {
     }
 
     fn skip_unreadable_file(&mut self, name: &str, skipped: Skipped, why: &str) {
-        self.unreadable.add(name, why);
+        self.unreadable.record_file(name, why);
         if is_named_for_nodes_or_pods(name)
             || skipped == Skipped::Packed && FileKind::of(name) == FileKind::Manifest
         {

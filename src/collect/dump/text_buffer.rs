@@ -35,12 +35,12 @@ struct Mark {
 }
 
 impl Marks {
-    pub(super) fn add(&self, offset: u64, line: u64, column: u64) {
+    pub(super) fn record_source_position(&self, offset: u64, line: u64, column: u64) {
         self.0.borrow_mut().push_back(Mark { offset, line, column });
     }
 
     /// The line and column of an offset.
-    pub(super) fn place(&self, offset: u64) -> (u64, u64) {
+    pub(super) fn line_and_column_at(&self, offset: u64) -> (u64, u64) {
         let marks = self.0.borrow();
         let behind = marks.partition_point(|mark| mark.offset <= offset);
         behind
@@ -198,7 +198,7 @@ impl<'r> TextBuffer<'r> {
                     .map_or(self.line_offset, |last| self.offset + last as u64 + 1);
                 (line, offset - line_offset + 1)
             }
-            Lines::Converted(marks) => marks.place(offset),
+            Lines::Converted(marks) => marks.line_and_column_at(offset),
         };
         At {
             file: Arc::clone(&self.file),
@@ -251,8 +251,8 @@ mod tests {
     #[test]
     fn a_made_text_tells_the_places_of_the_text_it_was_made_of() {
         let marks = Marks::default();
-        marks.add(0, 3, 1);
-        marks.add(10, 7, 5);
+        marks.record_source_position(0, 3, 1);
+        marks.record_source_position(10, 7, 5);
         let buffer = TextBuffer::new(Box::new(io::empty()), "f".into(), Lines::Converted(marks));
         assert_eq!((buffer.place_at(9).line, buffer.place_at(9).column), (3, 1));
         assert_eq!((buffer.place_at(10).line, buffer.place_at(10).column), (7, 5));

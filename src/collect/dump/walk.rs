@@ -16,7 +16,7 @@ use crate::inventory::read_gap::Skipped;
 pub(super) struct FoundFile<'r> {
     pub(super) name: String,
     pub(super) text: Box<dyn Read + 'r>,
-    pub(super) is_named: bool,
+    pub(super) is_given_directly: bool,
 }
 
 pub(super) trait FileVisitor {
@@ -158,16 +158,16 @@ impl Walk<'_> {
         }
     }
 
-    fn open_and_read(&mut self, path: &Path, is_named: bool) -> Result<(), DumpError> {
+    fn open_and_read(&mut self, path: &Path, is_given_directly: bool) -> Result<(), DumpError> {
         let opened = File::open(path).map_err(|error| unreadable_error(path, error))?;
-        self.unpack_and_visit(&path.display().to_string(), Box::new(opened), is_named)
+        self.unpack_and_visit(&path.display().to_string(), Box::new(opened), is_given_directly)
     }
 
     fn unpack_and_visit(
         &mut self,
         name: &str,
         source: Box<dyn Read + '_>,
-        is_named: bool,
+        is_given_directly: bool,
     ) -> Result<(), DumpError> {
         let visitor = &mut *self.visitor;
         self.unpacking.unpack(name, source, &mut |unpacked| {
@@ -177,9 +177,11 @@ impl Walk<'_> {
                 is_member,
                 unread,
             } = unpacked;
-            let is_named = is_named && !is_member;
+            let is_given_directly = is_given_directly && !is_member;
             match unread {
-                Some(Unread::Packed(packing)) if is_named => Err(DumpError::Packed { file: name, packing }),
+                Some(Unread::Packed(packing)) if is_given_directly => {
+                    Err(DumpError::Packed { file: name, packing })
+                }
                 Some(Unread::Packed(packing)) => {
                     visitor.skip_unreadable_file(
                         &name,
@@ -201,7 +203,11 @@ impl Walk<'_> {
                     visitor.skip_unreadable_file(&name, Skipped::NotRegular, NOT_REGULAR);
                     Ok(())
                 }
-                None => visitor.read_text(FoundFile { name, text, is_named }),
+                None => visitor.read_text(FoundFile {
+                    name,
+                    text,
+                    is_given_directly,
+                }),
             }
         })
     }

@@ -91,29 +91,29 @@ impl Answer {
         }
     }
 
-    /// The complete body; an error if it is longer than `longest`.
-    pub(super) async fn read_to_end(&mut self, longest: usize) -> Result<&mut Vec<u8>, RequestError> {
+    /// The complete body; an error if it is longer than `max_bytes`.
+    pub(super) async fn read_to_end(&mut self, max_bytes: usize) -> Result<&mut Vec<u8>, RequestError> {
         while let Some(chunk) = self.next_chunk().await? {
             let length = self.buffer().len() + chunk.len();
-            if length > longest {
+            if length > max_bytes {
                 return Err(RequestError::Garbled(format!(
-                    "it is longer than {longest} bytes"
+                    "it is longer than {max_bytes} bytes"
                 )));
             }
             self.lock_buffer_if_large(length).await?;
             let buffer = self.buffer();
             if length > buffer.capacity() {
-                buffer.reserve_exact(length.next_power_of_two().min(longest) - buffer.len());
+                buffer.reserve_exact(length.next_power_of_two().min(max_bytes) - buffer.len());
             }
             buffer.extend_from_slice(&chunk);
         }
         Ok(self.buffer())
     }
 
-    /// Waits until `held` bytes of the body may be in memory. Another answer causes the wait, so it does not count
+    /// Waits until `bytes_in_memory` bytes of the body may be in memory. Another answer causes the wait, so it does not count
     /// against the time limit of this request.
-    pub(super) async fn lock_buffer_if_large(&mut self, held: usize) -> Result<(), RequestError> {
-        if held > LARGEST_UNLOCKED_BODY && self.buffer_lock.is_none() {
+    pub(super) async fn lock_buffer_if_large(&mut self, bytes_in_memory: usize) -> Result<(), RequestError> {
+        if bytes_in_memory > LARGEST_UNLOCKED_BODY && self.buffer_lock.is_none() {
             let asked = Instant::now();
             let mut buffer_lock = self
                 .limit

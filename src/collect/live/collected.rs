@@ -39,11 +39,11 @@ impl<T> Default for Collected<T> {
 }
 
 impl<T> Collected<T> {
-    /// Counts an item, and keeps it unless there are more than `most` already.
-    pub(super) fn add(&mut self, item: Result<Option<T>, Box<UnreadableObject>>, most: usize) {
+    /// Counts an item, and keeps it unless there are more than `max_items` already.
+    pub(super) fn add(&mut self, item: Result<Option<T>, Box<UnreadableObject>>, max_items: usize) {
         self.listed += 1;
         match item {
-            Ok(item) => self.items.extend(item.filter(|_| self.items.len() <= most)),
+            Ok(item) => self.items.extend(item.filter(|_| self.items.len() <= max_items)),
             Err(object) => self.broken.add(|| *object),
         }
     }

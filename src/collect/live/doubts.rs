@@ -38,7 +38,7 @@ pub(super) struct Doubt {
 impl Doubts {
     /// The reason to hold back a result and read again; `None` if the result is passed on. The first result of a run is
     /// held back only once, and only for a 403, because there is no earlier result to show in its place.
-    pub(super) fn reason_to_hold_back(&mut self, observed: &Observed) -> Option<Doubt> {
+    pub(super) fn reason_to_withhold_result(&mut self, observed: &Observed) -> Option<Doubt> {
         let lists = reported_gaps(observed).into_iter().filter_map(|gap| match gap {
             ReadGap::Failed {
                 resource,
@@ -93,7 +93,7 @@ impl Doubts {
     #[cfg(feature = "server")]
     pub(crate) fn pause_before_retry(&mut self, observed: &Observed) -> Option<Duration> {
         let asked = self.retries;
-        self.reason_to_hold_back(observed)?;
+        self.reason_to_withhold_result(observed)?;
         // Any other failure is the result of this read.
         (self.retries > asked).then(|| {
             if self.has_no_result_yet() {

@@ -49,7 +49,7 @@ struct ListedBudget {
 }
 
 impl ClusterReader<'_> {
-    pub(super) async fn add_budgets(&self, extras: &mut Extras) {
+    pub(super) async fn add_disruption_budgets(&self, extras: &mut Extras) {
         let client = self.typed_client();
         let mut namespaces: BTreeMap<String, Vec<ListedBudget>> = BTreeMap::new();
         let keep = |mut budget: PodDisruptionBudget| {
@@ -104,7 +104,7 @@ impl ClusterReader<'_> {
                 budgets[at]
                     .if_exhausted
                     .as_ref()
-                    .is_some_and(|it| is_protected(&pod, it))
+                    .is_some_and(|it| is_eviction_blocked_by_budget(&pod, it))
             };
             let alone = own.iter().filter(protects).map(|&at| vec![at]);
             for set in alone.chain((own.len() > 1).then(|| own.clone())) {
@@ -164,7 +164,7 @@ impl ClusterReader<'_> {
     ) -> Result<(), RequestError> {
         params.limit = Some(self.page_sizes(SMALL_PAGE).small).filter(|size| *size > 0);
         let mut listed = 0;
-        while listed < self.requests.cap().objects() {
+        while listed < self.requests.cap().max_objects_per_kind() {
             let page = api.list(&params).await.map_err(request_error)?;
             listed += page.items.len().max(1);
             page.items.into_iter().for_each(&mut keep);
@@ -255,7 +255,7 @@ fn is_skipped_by_drain(pod: &EvictedPod) -> bool {
 
 /// Whether a budget that allows no disruption blocks the eviction of this pod. A pod that is not ready may still be
 /// evicted: <https://kubernetes.io/docs/tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy>.
-fn is_protected(pod: &EvictedPod, budget: &PodDisruptionBudget) -> bool {
+fn is_eviction_blocked_by_budget(pod: &EvictedPod, budget: &PodDisruptionBudget) -> bool {
     let mut conditions = pod
         .status
         .iter()

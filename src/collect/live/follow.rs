@@ -121,7 +121,7 @@ impl Follower {
     }
 
     /// Stops using the terminal, for messages and for the prompts of credential plugins.
-    pub(crate) fn leave_terminal(&mut self) {
+    pub(crate) fn stop_messages_and_prompts(&mut self) {
         self.console.silence();
         self.options.shared.forbid_prompts();
     }
@@ -144,7 +144,7 @@ impl Follower {
         self.options.context.clone_from(&source.context);
         let begun = Instant::now();
         let read = read(&connection, &self.request, connection.limits.run)?;
-        if let Some(doubt) = self.doubts.reason_to_hold_back(&read.observed) {
+        if let Some(doubt) = self.doubts.reason_to_withhold_result(&read.observed) {
             if self.doubts.has_no_result_yet() {
                 self.connection = Some(connection);
                 std::thread::sleep(FIRST_READ_RETRY_PAUSE);
@@ -203,7 +203,7 @@ impl Follower {
             Ok(false) => Update::Unchanged(as_of),
             Err(error) => return self.handle_watch_failure(&error, watches.rounds == 0),
         };
-        self.state = if watches.needs_list() {
+        self.state = if watches.must_list_cluster_again() {
             FollowState::List(Duration::ZERO)
         } else {
             FollowState::Watch(watches)

@@ -239,7 +239,7 @@ impl<'a, T> Pager<'a, T> {
                         next = self.request_next_page(more, token)?;
                     }
                     Part::Item(item) => {
-                        self.add((self.spec.protobuf)(item));
+                        self.collect_item_and_count_progress((self.spec.protobuf)(item));
                         self.check_object_limits()?;
                     }
                 }
@@ -264,7 +264,9 @@ impl<'a, T> Pager<'a, T> {
         };
         let body = answer.read_to_end(largest).await?;
         let listed = self.collected.listed;
-        let read = json::list(body, |text: &str| self.add(decode(text)));
+        let read = json::list(body, |text: &str| {
+            self.collect_item_and_count_progress(decode(text));
+        });
         self.log_page(Encoding::Json, body.len(), listed);
         let head = read.map_err(garbled_error)?;
         self.check_kind(head.kind.as_deref())?;
@@ -277,7 +279,7 @@ impl<'a, T> Pager<'a, T> {
         &mut self,
         mut answer: Answer,
         token: Option<&str>,
-        row: fn(&str, Option<&str>) -> T,
+        item_from_name_and_node: fn(&str, Option<&str>) -> T,
     ) -> Result<Option<PageRequest>, RequestError> {
         let mut reader = TableReader::default();
         let mut next = None;
@@ -289,7 +291,9 @@ impl<'a, T> Pager<'a, T> {
                     "it is longer than {LARGEST_PAGE} bytes"
                 )));
             }
-            let more = reader.push(&chunk, |name, node| self.add(Ok(Some(row(name, node)))));
+            let more = reader.push(&chunk, |name, node| {
+                self.collect_item_and_count_progress(Ok(Some(item_from_name_and_node(name, node))));
+            });
             next = self
                 .request_next_page(more.map_err(garbled_error)?, token)?
                 .or(next);
@@ -304,14 +308,15 @@ impl<'a, T> Pager<'a, T> {
         self.limit > self.spec.pages.small
     }
 
-    fn add(&mut self, item: Result<Option<T>, Box<UnreadableObject>>) {
-        self.collected.add(item, self.requests.cap().objects());
+    fn collect_item_and_count_progress(&mut self, item: Result<Option<T>, Box<UnreadableObject>>) {
+        self.collected
+            .add(item, self.requests.cap().max_objects_per_kind());
         self.progress_count.set(self.progress_count.get() + 1);
     }
 
     fn check_object_limits(&self) -> Result<(), RequestError> {
         let cap = self.requests.cap();
-        if self.collected.items.len() > cap.objects() {
+        if self.collected.items.len() > cap.max_objects_per_kind() {
             return Err(garbled_error(format_args!(
                 "it holds more objects than fit into {} MiB; raise --max-memory",
                 cap.mebibytes()
@@ -325,9 +330,9 @@ impl<'a, T> Pager<'a, T> {
         Ok(())
     }
 
-    /// Logs the size of a page; `before` objects were listed before it.
-    fn log_page(&self, encoding: Encoding, bytes: usize, before: usize) {
-        let items = self.collected.listed - before;
+    /// Logs the size of a page; `listed_before_page` objects were listed before it.
+    fn log_page(&self, encoding: Encoding, bytes: usize, listed_before_page: usize) {
+        let items = self.collected.listed - listed_before_page;
         log::page_size(&self.requests.console, encoding, bytes, items);
     }
 
@@ -343,16 +348,16 @@ impl<'a, T> Pager<'a, T> {
         }
     }
 
-    /// Starts the request for the page of the continue token `next`, while the page of `token` is still being read.
+    /// Starts the request for the page of the continue token `next_token`, while the page of `current_token` is still being read.
     fn request_next_page(
         &mut self,
-        next: Option<String>,
-        token: Option<&str>,
+        next_token: Option<String>,
+        current_token: Option<&str>,
     ) -> Result<Option<PageRequest>, RequestError> {
-        let Some(next) = next.filter(|next| !next.is_empty()) else {
+        let Some(next_token) = next_token.filter(|next_token| !next_token.is_empty()) else {
             return Ok(None);
         };
-        if Some(next.as_str()) == token {
+        if Some(next_token.as_str()) == current_token {
             return Err(RequestError::Garbled(
                 "its continue token leads back to the same page".to_owned(),
             ));
@@ -364,7 +369,7 @@ impl<'a, T> Pager<'a, T> {
             }
             return Ok(Some(PageRequest::default()));
         }
-        let path = self.page_path(Some(&next));
+        let path = self.page_path(Some(&next_token));
         let (requests, accept) = (self.requests.clone(), self.spec.accept);
         let mut running_request = JoinSet::new();
         running_request.spawn(async move {
@@ -373,7 +378,7 @@ impl<'a, T> Pager<'a, T> {
                 .await
         });
         Ok(Some(PageRequest {
-            token: Some(next),
+            token: Some(next_token),
             running_request: Some(running_request),
         }))
     }

@@ -18,7 +18,7 @@ pub(super) struct OtherPods(HashMap<CompactString, Option<CompactString>>);
 impl OtherPods {
     pub(super) fn add(&mut self, pod: &SeenPod, cap: Cap) {
         if let SeenPod::PassedOver { meta, shown_node } = pod
-            && self.0.len() < cap.objects()
+            && self.0.len() < cap.max_objects_per_kind()
         {
             self.0
                 .insert(meta.name.as_str().into(), shown_node.as_deref().map(Into::into));
@@ -39,7 +39,7 @@ impl OtherPods {
 
     /// The gap for nodes that have pods but are missing from the list of nodes. An incomplete or empty list of nodes is a
     /// gap by itself.
-    pub(super) fn unlisted_nodes(&self, observed: &Observed) -> Option<ReadGap> {
+    pub(super) fn gap_for_unlisted_nodes(&self, observed: &Observed) -> Option<ReadGap> {
         let Listing::Read {
             items,
             cut: None,

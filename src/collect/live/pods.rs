@@ -14,7 +14,7 @@ use super::reader::{ClusterReader, SMALL_PAGE};
 use super::request::percent_encoded;
 use super::selection::{PodName, Query, ReadPod, Selection, TooManyQueries};
 use crate::collect::connect::request_error::RequestError;
-use crate::collect::wire::{SeenPod, json, proto, undecodable};
+use crate::collect::wire::{SeenPod, json, proto, undecodable_object_error};
 use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::observed::ObservedPod;
 
@@ -92,7 +92,7 @@ impl ClusterReader<'_> {
         };
         let selected = match others {
             Ok((names, _)) if names.len() < first.items.len().max(1) => Err(SelectionError::NamesMissing),
-            Ok((names, labelled)) => self.read_selection(first, names, labelled).await,
+            Ok((names, labelled)) => self.read_remaining_component_pods(first, names, labelled).await,
             Err(why) => Err(why),
         };
         match selected {
@@ -110,17 +110,20 @@ impl ClusterReader<'_> {
     }
 
     /// Requests the pods that the [`Selection`] asks for, until it is complete.
-    async fn read_selection(
+    async fn read_remaining_component_pods(
         &self,
-        first: Collected<ReadPod>,
+        first_page: Collected<ReadPod>,
         names: Vec<PodName>,
-        labelled: Vec<Vec<ReadPod>>,
+        pods_found_by_label: Vec<Vec<ReadPod>>,
     ) -> Result<Collected<ObservedPod>, SelectionError> {
         // The first page is the oldest of the reads, so a watch from its version misses no change.
-        let version = first.version.clone();
+        let version = first_page.version.clone();
         let mut selection = Selection::new(names);
-        for pods in labelled.into_iter().chain([items_if_complete(first)?]) {
-            selection.add(pods);
+        for pods in pods_found_by_label
+            .into_iter()
+            .chain([items_if_complete(first_page)?])
+        {
+            selection.add_read_pods(pods);
         }
         loop {
             let queries = selection.next_queries()?;
@@ -128,7 +131,7 @@ impl ClusterReader<'_> {
                 break;
             }
             let answers = iter(&queries).map(|query| self.read_matching_pods(query));
-            selection.add(answers.buffer_unordered(AT_ONCE).try_concat().await?);
+            selection.add_read_pods(answers.buffer_unordered(AT_ONCE).try_concat().await?);
         }
         self.watched_pods.set(selection.watch_query());
         let (items, listed) = selection.into_components_and_count();
@@ -148,7 +151,7 @@ impl ClusterReader<'_> {
             kind: "Table",
             accept: TABLE,
             pages: self.page_sizes(NAME_PAGE_SIZE),
-            protobuf: Box::new(|_| Err(undecodable(&"a table has no protobuf"))),
+            protobuf: Box::new(|_| Err(undecodable_object_error(&"a table has no protobuf"))),
             json: JsonPage::Table(PodName::new),
         };
         items_if_complete(read_list(&self.requests, &spec, &Cell::default()).await)

@@ -50,10 +50,10 @@ pub fn observe(
 pub(super) fn read(
     connection: &Connection,
     request: &LiveRequest,
-    within: Duration,
+    time_limit: Duration,
 ) -> Result<ClusterRead, ConnectError> {
     let read = connection.runtime.block_on(run_until_ctrl_c(async {
-        let requests = Requests::new(connection, Instant::now() + within);
+        let requests = Requests::new(connection, Instant::now() + time_limit);
         let reader = ClusterReader::new(connection, requests, request);
         tokio::select! {
             read = reader.read() => read,
@@ -117,7 +117,7 @@ pub(super) enum List {
 }
 
 impl List {
-    fn with_version_if_complete<T>(self, collected: &Collected<T>) -> Option<(Self, String)> {
+    fn with_resource_version_if_complete<T>(self, collected: &Collected<T>) -> Option<(Self, String)> {
         let is_complete = collected.fault.is_none() && collected.broken.is_empty();
         Some((self, collected.version.clone().filter(|_| is_complete)?))
     }
@@ -170,11 +170,11 @@ impl<'a> ClusterReader<'a> {
         let versions = [
             nodes
                 .as_ref()
-                .map(|nodes| List::Nodes.with_version_if_complete(nodes)),
-            Some(List::Pods.with_version_if_complete(&pods)),
+                .map(|nodes| List::Nodes.with_resource_version_if_complete(nodes)),
+            Some(List::Pods.with_resource_version_if_complete(&pods)),
             leases
                 .as_ref()
-                .map(|leases| List::Leases.with_version_if_complete(leases)),
+                .map(|leases| List::Leases.with_resource_version_if_complete(leases)),
         ];
         let mut observed = Observed {
             origin: Origin::Live,
@@ -189,10 +189,11 @@ impl<'a> ClusterReader<'a> {
         if let Some(leases) = leases {
             observed.leases = into_listing(leases, Some(COMPONENT_NAMESPACE));
         }
-        self.add_unwatched(version, outside, &mut observed).await;
+        self.read_unwatched_data_into(version, outside, &mut observed)
+            .await;
         observed.kubectl = kubectl.join_all().await.pop().flatten();
         let other_pods = self.other_pods.take();
-        observed.gaps.extend(other_pods.unlisted_nodes(&observed));
+        observed.gaps.extend(other_pods.gap_for_unlisted_nodes(&observed));
         Ok(ClusterRead {
             observed,
             other_pods,
@@ -204,7 +205,7 @@ impl<'a> ClusterReader<'a> {
 
     /// Adds the data that is not watched: the answers of `/version`, the pods of other namespaces, the objects of
     /// OpenShift, the controllers of k0s, and the disruption budgets.
-    pub(super) async fn add_unwatched(
+    pub(super) async fn read_unwatched_data_into(
         &self,
         version: Option<Result<VersionAnswer, RequestError>>,
         outside: OutsidePods,
@@ -212,7 +213,7 @@ impl<'a> ClusterReader<'a> {
     ) {
         outside.add_to(observed);
         if let Some(version) = version {
-            self.add_versions(version, observed).await;
+            self.add_server_versions(version, observed).await;
         }
         let openshift = |node: &ObservedNode| node.meta.label(OPENSHIFT).is_some();
         if observed.nodes.items().iter().any(openshift) {
@@ -222,7 +223,7 @@ impl<'a> ClusterReader<'a> {
             self.add_k0s_controllers(&mut observed.extras).await;
         }
         if self.hosted.is_none() && self.request.check_drains {
-            self.add_budgets(&mut observed.extras).await;
+            self.add_disruption_budgets(&mut observed.extras).await;
         }
     }
 

@@ -12,9 +12,9 @@ use super::reader::{ClusterReader, SMALL_PAGE};
 use super::request::Requests;
 use crate::collect::connect::ClientFactory;
 use crate::collect::connect::request_error::RequestError;
-use crate::collect::wire::{json, proto, undecodable};
+use crate::collect::wire::{json, proto, undecodable_object_error};
 use crate::inventory::component::{Component, OPENSHIFT_PROXY_NAMESPACE};
-use crate::inventory::component_pod::claims;
+use crate::inventory::component_pod::components_run_by;
 use crate::inventory::extras::{ExtraList, Extras};
 use crate::inventory::k0s::{self, LEASE_NAMESPACE};
 use crate::inventory::observed::{
@@ -38,18 +38,18 @@ impl ClusterReader<'_> {
 
     /// Adds the answer of `/version`. If no apiserver pod is visible and several apiservers run, it adds the answers of
     /// more connections, because each may reach another one.
-    pub(super) async fn add_versions(
+    pub(super) async fn add_server_versions(
         &self,
-        first: Result<VersionAnswer, RequestError>,
+        first_answer: Result<VersionAnswer, RequestError>,
         observed: &mut Observed,
     ) {
         let sees_apiserver = observed.pods.items().iter().any(|pod| {
-            claims(pod, self.hosted)
+            components_run_by(pod, self.hosted)
                 .iter()
                 .any(|claim| claim.component == Component::KubeApiserver)
         });
         let living = count_live_leases(observed.leases.items()).unwrap_or(0);
-        match first {
+        match first_answer {
             Ok(answer) => observed.versions.push(answer),
             Err(fault) => observed.gaps.push(ReadGap::Failed {
                 resource: Resource::Version,
@@ -94,9 +94,9 @@ async fn request_version(requests: &Requests) -> Result<VersionAnswer, RequestEr
 async fn request_version_on_new_connections(
     requests: &Requests,
     clients: &ClientFactory,
-    live: usize,
+    running_apiservers: usize,
 ) -> NewConnectionAnswers {
-    let tried = live.min(MOST_NEW_CONNECTIONS);
+    let tried = running_apiservers.min(MOST_NEW_CONNECTIONS);
     let mut asked = JoinSet::new();
     for _ in 0..tried {
         if let Ok(client) = clients.new_client() {
@@ -191,7 +191,7 @@ impl ClusterReader<'_> {
             kind: "ClusterOperatorList",
             accept: JSON,
             pages: self.page_sizes(OPERATOR_PAGE_SIZE),
-            protobuf: Box::new(|_| Err(undecodable(&"custom resources have no protobuf"))),
+            protobuf: Box::new(|_| Err(undecodable_object_error(&"custom resources have no protobuf"))),
             json: JsonPage::List(Box::new(|text| json::operator(text).map(Some))),
         };
         read_list(&self.requests, &spec, &Cell::default()).await
@@ -209,7 +209,7 @@ impl ClusterReader<'_> {
             kind: "ControlNodeList",
             accept: JSON,
             pages: self.page_sizes(SMALL_PAGE),
-            protobuf: Box::new(|_| Err(undecodable(&"custom resources have no protobuf"))),
+            protobuf: Box::new(|_| Err(undecodable_object_error(&"custom resources have no protobuf"))),
             json: JsonPage::List(Box::new(|text| Ok(json::members(text)?.control_node()))),
         };
         let leases = ListSpec {
@@ -236,6 +236,6 @@ impl ClusterReader<'_> {
             extras.failed.extend(fault.map(|fault| (list, (&fault).into())));
             objects.extend(collected.items);
         }
-        k0s::add(extras, objects);
+        k0s::add_controllers_from_objects(extras, objects);
     }
 }

@@ -17,7 +17,7 @@ use compact_str::CompactString;
 use foldhash::HashMap;
 
 use super::request::percent_encoded;
-use crate::inventory::component_pod::{is_only_for_risks, label_selectors};
+use crate::inventory::component_pod::{is_kept_only_for_risk_checks, label_selectors};
 use crate::inventory::observed::{Meta, ObservedPod};
 
 /// The most stems (name prefixes of workloads) for which a pod is requested. With more, reading all pods is quicker.
@@ -127,7 +127,7 @@ impl Selection {
     }
 
     /// Adds pods that were read. If a pod was read twice, the newer copy is kept, whatever image it runs.
-    pub(super) fn add(&mut self, mut pods: Vec<ReadPod>) {
+    pub(super) fn add_read_pods(&mut self, mut pods: Vec<ReadPod>) {
         // The longer list has megabytes, so it is not copied.
         if pods.len() > self.read.len() {
             std::mem::swap(&mut pods, &mut self.read);
@@ -160,7 +160,7 @@ impl Selection {
             // Pods that matter only for risks need no further queries: one pod of cluster-autoscaler is enough, and the
             // pods of etcd were found by their label.
             let mut components = known.filter_map(|pod| pod.component.as_ref());
-            if let Some(component) = components.find(|pod| !is_only_for_risks(pod)) {
+            if let Some(component) = components.find(|pod| !is_kept_only_for_risk_checks(pod)) {
                 let unread: Vec<_> = unread.take(MOST_NAMES + 1).collect();
                 let by_label = workload_query(component).filter(|query| !self.sent_queries.contains(query));
                 match by_label {

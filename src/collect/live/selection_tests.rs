@@ -140,7 +140,7 @@ fn run_selection(
         .map(|pod| PodName::new(&pod.meta.name, pod.node.as_deref()));
     let mut selection = Selection::new(names.collect());
     for query in Query::for_component_labels() {
-        selection.add(pods_matching(now, &query));
+        selection.add_read_pods(pods_matching(now, &query));
     }
     let mut asked = Vec::new();
     loop {
@@ -149,7 +149,7 @@ fn run_selection(
             return Ok((selection, asked));
         }
         for query in queries {
-            selection.add(pods_matching(now, &query));
+            selection.add_read_pods(pods_matching(now, &query));
             asked.push(query);
         }
     }
@@ -289,7 +289,7 @@ fn of_two_copies_the_newer_one_counts() {
                 copies.reverse();
             }
             for copy in copies {
-                selection.add(vec![copy]);
+                selection.add_read_pods(vec![copy]);
             }
             let (found, listed) = selection.into_components_and_count();
             let nodes: Vec<_> = found.iter().filter_map(|pod| pod.node.as_deref()).collect();

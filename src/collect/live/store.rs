@@ -13,7 +13,8 @@ use crate::inventory::extras::Extras;
 use crate::inventory::has_no_pods;
 use crate::inventory::labels::Wanted;
 use crate::inventory::observed::{
-    Listing, Meta, Observed, ObservedLease, ObservedNode, ObservedPod, count_live_leases, lease_hosts,
+    Listing, Meta, Observed, ObservedLease, ObservedNode, ObservedPod, count_live_leases,
+    lease_liveness_by_host,
 };
 use crate::inventory::read_gap::{ReadGap, Resource};
 
@@ -30,12 +31,12 @@ impl Store {
             observed: Observed::default(),
             other_pods,
         };
-        store.replace(observed);
+        store.replace_all_and_tell_if_changed(observed);
         store
     }
 
     /// Replaces the stored objects, and returns whether anything has changed.
-    pub(super) fn replace(&mut self, mut observed: Observed) -> bool {
+    pub(super) fn replace_all_and_tell_if_changed(&mut self, mut observed: Observed) -> bool {
         sort_and_forget_versions(&mut observed.nodes);
         sort_and_forget_versions(&mut observed.pods);
         sort_and_forget_versions(&mut observed.leases);
@@ -48,7 +49,9 @@ impl Store {
     /// The cluster as a new read of all lists would return it.
     pub(super) fn observed(&self) -> Observed {
         let mut observed = self.observed.clone();
-        observed.gaps.extend(self.other_pods.unlisted_nodes(&observed));
+        observed
+            .gaps
+            .extend(self.other_pods.gap_for_unlisted_nodes(&observed));
         observed
     }
 
@@ -56,21 +59,33 @@ impl Store {
         self.observed.hosted.as_deref()
     }
 
-    /// Whether the list of DaemonSets is missing or incomplete in `now`, and was whole before.
-    pub(super) fn loses_daemon_sets(&self, now: &Observed) -> bool {
+    /// Whether the list of DaemonSets is missing or incomplete in `new_read`, and was whole before.
+    pub(super) fn is_daemon_set_list_newly_incomplete(&self, new_read: &Observed) -> bool {
         let lacks = |read: &Observed| read.gaps.iter().any(|it| it.may_lack(Resource::DaemonSets));
-        lacks(now) && !lacks(&self.observed)
+        lacks(new_read) && !lacks(&self.observed)
     }
 
     /// Whether the gap for filtered lists is a required one; `None` if the lists do not seem to be filtered by a proxy.
-    pub(super) fn is_filter_gap_required(&self) -> Option<bool> {
-        let unlisted = || Some(self.other_pods.unlisted_nodes(&self.observed)?.is_required());
+    pub(super) fn is_gap_for_filtered_lists_required(&self) -> Option<bool> {
+        let unlisted = || {
+            Some(
+                self.other_pods
+                    .gap_for_unlisted_nodes(&self.observed)?
+                    .is_required(),
+            )
+        };
         has_no_pods(&self.observed).then_some(true).or_else(unlisted)
     }
 
     /// Applies a change, and returns whether it can affect a report. `None` if the object cannot be read or the list has
     /// become too long: a new list reports that as a gap.
-    pub(super) fn apply(&mut self, list: List, change: Change, wanted: &Wanted, cap: Cap) -> Option<bool> {
+    pub(super) fn apply_change_and_tell_if_relevant(
+        &mut self,
+        list: List,
+        change: Change,
+        wanted: &Wanted,
+        cap: Cap,
+    ) -> Option<bool> {
         let (name, object) = match change {
             Change::Written(name, object) => (name, Some(object)),
             Change::Deleted(name) => (name, None),
@@ -90,7 +105,7 @@ impl Store {
                     Some(Object::Json(text)) => Some(json::node(&text, wanted).ok()?),
                     None => None,
                 };
-                replace_object(nodes, cap, (COMPONENT_NAMESPACE, &name), node)
+                set_object_and_tell_if_changed(nodes, cap, (COMPONENT_NAMESPACE, &name), node)
             }
             List::Pods => {
                 let hosted = hosted.as_deref();
@@ -103,7 +118,7 @@ impl Store {
                 let (known, shown) = (others.len(), others.node_of(&name));
                 others.remove(&name);
                 others.add(&pod, cap);
-                let is_changed = replace_object(
+                let is_changed = set_object_and_tell_if_changed(
                     pods,
                     cap,
                     (hosted.unwrap_or(COMPONENT_NAMESPACE), &name),
@@ -129,9 +144,10 @@ impl Store {
                     Some(Object::Json(text)) => json::lease(&text).ok()?,
                     None => None,
                 };
-                let shown = |leases: &[ObservedLease]| (count_live_leases(leases), lease_hosts(leases));
+                let shown =
+                    |leases: &[ObservedLease]| (count_live_leases(leases), lease_liveness_by_host(leases));
                 let before = shown(leases.items());
-                replace_object(leases, cap, (COMPONENT_NAMESPACE, &name), lease)?;
+                set_object_and_tell_if_changed(leases, cap, (COMPONENT_NAMESPACE, &name), lease)?;
                 Some(shown(leases.items()) != before)
             }
         }
@@ -194,10 +210,10 @@ fn sort_and_forget_versions<T: Stored>(listing: &mut Listing<T>) {
 }
 
 /// Adds, replaces or removes an object, and returns whether the list is different now.
-fn replace_object<T: Stored>(
+fn set_object_and_tell_if_changed<T: Stored>(
     listing: &mut Listing<T>,
     cap: Cap,
-    of: (&str, &str),
+    object_key: (&str, &str),
     mut new: Option<T>,
 ) -> Option<bool> {
     let Listing::Read { items, listed, .. } = listing else {
@@ -206,9 +222,9 @@ fn replace_object<T: Stored>(
     if let Some(new) = &mut new {
         new.forget_resource_version();
     }
-    let found = items.binary_search_by(|item| namespace_and_name(item.meta()).cmp(&of));
+    let found = items.binary_search_by(|item| namespace_and_name(item.meta()).cmp(&object_key));
     match (found, new) {
-        (_, Some(new)) if namespace_and_name(new.meta()) != of => return None,
+        (_, Some(new)) if namespace_and_name(new.meta()) != object_key => return None,
         (Err(_), None) => return Some(false),
         (Ok(index), Some(new)) if items[index] == new => return Some(false),
         (Ok(index), Some(new)) => items[index] = new,
@@ -221,7 +237,7 @@ fn replace_object<T: Stored>(
             *listed += 1;
         }
     }
-    (items.len() <= cap.objects()).then_some(true)
+    (items.len() <= cap.max_objects_per_kind()).then_some(true)
 }
 
 #[cfg(test)]
@@ -243,7 +259,7 @@ mod tests {
 
     fn write(store: &mut Store, list: List, object: &Value) -> Option<bool> {
         let name = object["metadata"]["name"].as_str().unwrap().to_owned();
-        store.apply(
+        store.apply_change_and_tell_if_relevant(
             list,
             Change::Written(name, Object::Json(object.to_string())),
             &Wanted::default(),

@@ -89,8 +89,8 @@ impl Watches {
 
     /// Whether the cluster must be listed again: a workload that is left out may run a component by now, and no event
     /// shows that a proxy has stopped filtering.
-    pub(super) fn needs_list(&self) -> bool {
-        let rounds = match self.store.is_filter_gap_required() {
+    pub(super) fn must_list_cluster_again(&self) -> bool {
+        let rounds = match self.store.is_gap_for_filtered_lists_required() {
             Some(true) => 1,
             Some(false) => UNLISTED_ROUNDS,
             None if self.pods == Query::All => return false,
@@ -104,7 +104,7 @@ impl Watches {
         &mut self,
         connection: &Connection,
         request: &LiveRequest,
-        is_expired: impl Fn() -> bool,
+        is_credential_expired: impl Fn() -> bool,
     ) -> Result<bool, WatchError> {
         let mut round = self.round.take().unwrap_or_else(|| self.start_round(connection));
         let mut due = None;
@@ -116,7 +116,12 @@ impl Watches {
                 Ok(Some((list, WatchMessage::Change(change)))) => {
                     if self
                         .store
-                        .apply(list, change, &request.wanted, connection.limits.cap)
+                        .apply_change_and_tell_if_relevant(
+                            list,
+                            change,
+                            &request.wanted,
+                            connection.limits.cap,
+                        )
                         .ok_or(WatchError::Unreadable)?
                     {
                         due.get_or_insert_with(|| Instant::now() + DEBOUNCE);
@@ -124,10 +129,10 @@ impl Watches {
                 }
                 Ok(Some((list, WatchMessage::End(version)))) => self.ended.push((list, version?)),
                 // The next request would be refused, so the caller renews the credential and lists again.
-                Ok(None) if is_expired() => return Ok(due.is_some()),
+                Ok(None) if is_credential_expired() => return Ok(due.is_some()),
                 Ok(None) => {
                     let as_of = Instant::now().min(round.begun + ROUND_DURATION);
-                    let is_changed = self.refresh_unwatched(connection, request).await?;
+                    let is_changed = self.reread_unwatched_data(connection, request).await?;
                     (self.as_of, self.rounds) = (as_of, self.rounds + 1);
                     return Ok(is_changed || due.is_some());
                 }
@@ -160,7 +165,7 @@ impl Watches {
 
     /// Reads again the data that is not watched, and returns whether it has changed. A watch is served from the
     /// apiserver's cache and continues without etcd, so a list of one object checks that the cache is up to date.
-    async fn refresh_unwatched(
+    async fn reread_unwatched_data(
         &mut self,
         connection: &Connection,
         request: &LiveRequest,
@@ -183,11 +188,13 @@ impl Watches {
         );
         listed?;
         let mut observed = self.store.watched_objects();
-        reader.add_unwatched(version, outside, &mut observed).await;
-        if self.store.loses_daemon_sets(&observed) {
+        reader
+            .read_unwatched_data_into(version, outside, &mut observed)
+            .await;
+        if self.store.is_daemon_set_list_newly_incomplete(&observed) {
             return Err(WatchError::DaemonSets);
         }
-        Ok(self.store.replace(observed))
+        Ok(self.store.replace_all_and_tell_if_changed(observed))
     }
 
     /// The path of a list, ready for more parameters.
@@ -252,7 +259,7 @@ mod tests {
 
     #[test]
     fn a_selection_of_pods_is_made_again_after_five_minutes() {
-        let needs_list = |pods, seconds| {
+        let must_list_cluster_again = |pods, seconds| {
             let mut watches = Watches::new(
                 Store::new(
                     Observed {
@@ -266,10 +273,10 @@ mod tests {
                 Instant::now(),
             );
             watches.rounds = seconds / ROUND_DURATION.as_secs();
-            watches.needs_list()
+            watches.must_list_cluster_again()
         };
         let some = || Query::Labelled("app!=net".to_owned());
-        assert!(!needs_list(some(), 299) && needs_list(some(), 300));
-        assert!(!needs_list(Query::All, 300));
+        assert!(!must_list_cluster_again(some(), 299) && must_list_cluster_again(some(), 300));
+        assert!(!must_list_cluster_again(Query::All, 300));
     }
 }

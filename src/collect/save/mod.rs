@@ -22,7 +22,7 @@ pub(crate) use state::Saved;
 pub(crate) const MEMBER: &str = "kubectl-skew";
 
 /// Whether `save` wrote a file, judged by its first bytes, which are the same in every release. Indentation is ignored.
-pub(crate) fn is_saved(file: impl Read) -> bool {
+pub(crate) fn is_written_by_save(file: impl Read) -> bool {
     let mut start = Vec::new();
     let is_read = file.take(512).read_to_end(&mut start).is_ok();
     start.retain(|byte| !byte.is_ascii_whitespace());

@@ -55,7 +55,7 @@ fn bytes_or_empty(text: Option<&String>) -> Bytes {
     text.map_or_default(|text| bytes(text))
 }
 
-fn entries(pairs: &[(String, String)]) -> Vec<Entry> {
+fn to_wire_entries(pairs: &[(String, String)]) -> Vec<Entry> {
     let entry = |(key, value): &(String, String)| Entry {
         key: bytes(key),
         value: bytes(value),
@@ -63,7 +63,7 @@ fn entries(pairs: &[(String, String)]) -> Vec<Entry> {
     pairs.iter().map(entry).collect()
 }
 
-fn meta(meta: &Meta) -> ObjectMeta {
+fn to_wire_metadata(meta: &Meta) -> ObjectMeta {
     let owner = meta.owner.iter().map(|owner| OwnerReference {
         kind: bytes(&owner.kind),
         name: bytes(&owner.name),
@@ -77,8 +77,8 @@ fn meta(meta: &Meta) -> ObjectMeta {
         // The times are not kept, so both are 1970. An object without a creation time would be read as a manifest.
         creation_timestamp: Some(Timestamp::UNIX_EPOCH.into()),
         deletion_timestamp: meta.deleting.then(|| Timestamp::UNIX_EPOCH.into()),
-        labels: entries(&meta.labels),
-        annotations: entries(&meta.annotations),
+        labels: to_wire_entries(&meta.labels),
+        annotations: to_wire_entries(&meta.annotations),
         owner_references: owner.collect(),
     }
 }
@@ -122,7 +122,7 @@ pub(super) fn node_item(node: &ObservedNode) -> Item {
     let stand_in = node.shows_taints.then_some(&node.meta.name);
     let metadata = ObjectMeta {
         uid: bytes_or_empty(node.meta.uid.as_ref().or(stand_in)),
-        ..meta(&node.meta)
+        ..to_wire_metadata(&node.meta)
     };
     Item {
         api_version: "v1",
@@ -158,23 +158,23 @@ pub(super) fn wrongly_seems_to_show_taints(node: &ObservedNode) -> bool {
 
 pub(super) fn pod_item(pod: &ObservedPod) -> Item {
     let spec = PodSpec {
-        containers: pod.containers.iter().map(container).collect(),
+        containers: pod.containers.iter().map(to_wire_container).collect(),
         node_name: bytes_or_empty(pod.node.as_ref()),
     };
     let statuses = pod.statuses.iter().flatten();
     let status = PodStatus {
         phase: bytes_or_empty(pod.phase.as_ref()),
-        container_statuses: statuses.map(container_status).collect(),
+        container_statuses: statuses.map(to_wire_container_status).collect(),
     };
     Item {
         api_version: "v1",
         kind: "Pod",
-        metadata: meta(&pod.meta),
+        metadata: to_wire_metadata(&pod.meta),
         body: Body::Pod { spec, status },
     }
 }
 
-fn container(container: &ObservedContainer) -> Container {
+fn to_wire_container(container: &ObservedContainer) -> Container {
     Container {
         name: bytes(&container.name),
         image: bytes_or_empty(container.image.as_ref()),
@@ -183,7 +183,7 @@ fn container(container: &ObservedContainer) -> Container {
     }
 }
 
-fn container_status(status: &observed::ContainerStatus) -> ContainerStatus {
+fn to_wire_container_status(status: &observed::ContainerStatus) -> ContainerStatus {
     let mut reason = bytes_or_empty(status.not_running.as_ref().and_then(|it| it.reason.as_ref()));
     ContainerStatus {
         name: bytes(&status.name),
@@ -213,7 +213,7 @@ pub(super) fn lease_item(lease: &ObservedLease) -> Item {
     Item {
         api_version: "coordination.k8s.io/v1",
         kind: "Lease",
-        metadata: meta(&lease.meta),
+        metadata: to_wire_metadata(&lease.meta),
         body: Body::Lease { spec },
     }
 }
@@ -245,7 +245,7 @@ pub(super) fn operator_item(operator: &ObservedOperator) -> Item {
     Item {
         api_version: "config.openshift.io/v1",
         kind: "ClusterOperator",
-        metadata: meta(&operator.meta),
+        metadata: to_wire_metadata(&operator.meta),
         body: Body::Operator { status },
     }
 }

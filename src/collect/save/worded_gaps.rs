@@ -11,7 +11,8 @@ use super::state::SavedRead;
 use crate::inventory::component::OPENSHIFT_PROXY_NAMESPACE;
 use crate::inventory::observed::Cut;
 use crate::inventory::read_gap::{
-    CutClue, FilePlace, Malformed, ReadFault, ReadGap, Resource, UnreadableObject, bounded_text,
+    CutClue, FilePlace, Malformed, ReadFault, ReadGap, Resource, UnreadableObject,
+    trimmed_excerpt_if_not_empty,
 };
 
 /// The result of reading one list, in an old saved file whose gaps are sentences.
@@ -93,7 +94,10 @@ impl WordedGap {
         if let Some([listed]) = capture_groups(r"more than one \S+ version: (.*); of two", &self.reason) {
             let answer = |text: &str| {
                 let version = text.split(" (").next().filter(|it| !it.starts_with("a snapshot"));
-                (version.and_then(bounded_text), file_place_after(r"\(", text))
+                (
+                    version.and_then(trimmed_excerpt_if_not_empty),
+                    file_place_after(r"\(", text),
+                )
             };
             return ReadGap::SeveralServerVersions {
                 answers: listed.split("), ").map(answer).collect(),
@@ -122,15 +126,18 @@ impl WordedGap {
     fn to_fault(&self) -> ReadFault {
         let cause = self.reason.split_once(": ").map_or(&*self.reason, |it| it.1);
         parse_fault(cause).unwrap_or_else(|| ReadFault::NoConnection {
-            detail: bounded_text(cause.trim_start_matches("there is no connection: ")),
+            detail: trimmed_excerpt_if_not_empty(cause.trim_start_matches("there is no connection: ")),
         })
     }
 
     fn to_unreadable_object(&self) -> UnreadableObject {
         let object = self.objects.first().and_then(|object| object.split_once('/'));
         let (namespace, name) = match object.map(|(_kind, rest)| (rest, rest.split_once('/'))) {
-            Some((_, Some((namespace, name)))) => (bounded_text(namespace), bounded_text(name)),
-            Some((name, None)) => (None, bounded_text(name)),
+            Some((_, Some((namespace, name)))) => (
+                trimmed_excerpt_if_not_empty(namespace),
+                trimmed_excerpt_if_not_empty(name),
+            ),
+            Some((name, None)) => (None, trimmed_excerpt_if_not_empty(name)),
             None => (None, None),
         };
         let field = capture_groups(
@@ -140,7 +147,7 @@ impl WordedGap {
         let malformed = if let Some([member, detail]) = field {
             Malformed::Field {
                 member: member.to_owned(),
-                detail: bounded_text(detail),
+                detail: trimmed_excerpt_if_not_empty(detail),
             }
         } else if self.reason.contains("has no metadata.name") {
             Malformed::Nameless
@@ -152,7 +159,7 @@ impl WordedGap {
                     .reason
                     .rsplit("cannot be read: ")
                     .next()
-                    .and_then(bounded_text),
+                    .and_then(trimmed_excerpt_if_not_empty),
             }
         };
         UnreadableObject {
@@ -171,15 +178,15 @@ fn parse_fault(cause: &str) -> Option<ReadFault> {
         if let Some([code, to]) = capture_groups(r"^the \S+ answered (\d+) and leads to (\S+),", cause) {
             ReadFault::OtherServer {
                 code: code.parse().ok()?,
-                to: bounded_text(to),
+                to: trimmed_excerpt_if_not_empty(to),
             }
         } else if let Some([code, reason, message]) =
             capture_groups(r"^the \S+ answered (\d+) ([^:]*):?(.*)", cause)
         {
             ReadFault::Status {
                 code: code.parse().ok()?,
-                reason: bounded_text(reason),
-                message: bounded_text(message),
+                reason: trimmed_excerpt_if_not_empty(reason),
+                message: trimmed_excerpt_if_not_empty(message),
                 user: None,
             }
         } else if let Some([code, content_type, title]) = capture_groups(
@@ -188,12 +195,12 @@ fn parse_fault(cause: &str) -> Option<ReadFault> {
         ) {
             ReadFault::NotKubernetes {
                 code: code.parse().ok()?,
-                content_type: bounded_text(content_type),
-                title: bounded_text(title),
+                content_type: trimmed_excerpt_if_not_empty(content_type),
+                title: trimmed_excerpt_if_not_empty(title),
             }
         } else if let Some(detail) = cause.strip_prefix("the answer cannot be read: ") {
             ReadFault::Garbled {
-                detail: bounded_text(detail),
+                detail: trimmed_excerpt_if_not_empty(detail),
             }
         } else if let Some([limit]) = capture_groups("^no whole answer came within (.*)", cause) {
             ReadFault::TimedOut(parse_duration(limit)?)
@@ -218,14 +225,17 @@ fn parse_duration(text: &str) -> Option<Duration> {
     }
 }
 
-/// The `FILE:LINE:COLUMN` that follows the pattern `before`.
-fn file_place_after(before: &str, text: &str) -> Option<FilePlace> {
-    file_place(capture_groups(&format!(r"{before}(.+?):(\d+):(\d+)"), text)?)
+/// The `FILE:LINE:COLUMN` that follows the pattern `prefix_pattern`.
+fn file_place_after(prefix_pattern: &str, text: &str) -> Option<FilePlace> {
+    file_place(capture_groups(
+        &format!(r"{prefix_pattern}(.+?):(\d+):(\d+)"),
+        text,
+    )?)
 }
 
 fn file_place([file, line, column]: [&str; 3]) -> Option<FilePlace> {
     Some(FilePlace {
-        file: bounded_text(file)?,
+        file: trimmed_excerpt_if_not_empty(file)?,
         line: line.parse().ok()?,
         column: column.parse().ok()?,
     })

@@ -6,7 +6,7 @@ use prost::Message;
 use serde::Deserialize;
 
 use super::objects::PodSpec;
-use super::read::{Encoded, Members, container, lossy_string};
+use super::read::{Encoded, Members, lossy_string, to_observed_container};
 use super::values::{Entry, list, map, or_default, text, texts};
 use crate::inventory::component::is_component_namespace;
 use crate::inventory::component_pod::add_on_of;
@@ -37,7 +37,7 @@ impl<E: Encoded> Members<E> {
             return Ok(None);
         };
         let Spec { selector, template } = object.spec()?;
-        let containers = template.spec.containers.iter().map(container);
+        let containers = template.spec.containers.iter().map(to_observed_container);
         let containers = containers.filter(|it| add_on_of(it).is_some());
         let containers: Vec<_> = containers
             .map(|it| ObservedContainer {
@@ -116,8 +116,8 @@ struct Requirement {
 }
 
 impl LabelSelector {
-    /// The selector in the form of a request's `labelSelector`. A requirement with an unknown operator is left out, which
-    /// only selects more pods.
+    /// The selector in the form of a request's `labelSelector`. A requirement with an unknown operator is left out,
+    /// which only selects more pods.
     fn to_query_string(&self) -> String {
         let labels = self.match_labels.iter();
         let labels = labels.map(|it| format!("{}={}", lossy_string(&it.key), lossy_string(&it.value)));

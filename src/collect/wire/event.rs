@@ -120,7 +120,7 @@ fn from_protobuf(frame: Bytes) -> Result<Event, EventError> {
             proto::refusal(&object.raw).and_then(|(_, message)| message),
         ));
     }
-    let object = proto::unwrapped(&object.raw).ok_or(EventError::Invalid)?;
+    let object = proto::object_without_envelope(&object.raw).ok_or(EventError::Invalid)?;
     let members = proto::members(object.clone()).map_err(|_| EventError::Invalid)?;
     event_from_parts(&r#type, members.name_and_version(), Object::Protobuf(object))
 }

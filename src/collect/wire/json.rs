@@ -9,7 +9,7 @@ use serde_json::value::RawValue;
 
 use super::objects::{ListMeta, Status, VersionInfo};
 use super::parts::Parts;
-use super::read::{Encoded, Members, SeenPod, non_empty_string, undecodable};
+use super::read::{Encoded, Members, SeenPod, non_empty_string, undecodable_object_error};
 use super::values::or_default;
 use crate::collect::json_error::describe_json_error;
 use crate::inventory::labels::Wanted;
@@ -59,11 +59,13 @@ pub fn operator(text: &str) -> Result<ObservedOperator, Box<UnreadableObject>> {
 pub(crate) fn members(text: &str) -> Result<Members<&str>, Box<UnreadableObject>> {
     Parts::of(text)
         .map(|parts| parts.members())
-        .map_err(|error| undecodable(&describe_json_error(&error)))
+        .map_err(|error| undecodable_object_error(&describe_json_error(&error)))
 }
 
 /// Deserializes a string; an empty string or null becomes `None`.
-pub(super) fn filled<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
+pub(super) fn deserialize_non_empty_string<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Option<String>, D::Error> {
     let text: String = or_default(deserializer)?;
     Ok((!text.is_empty()).then_some(text))
 }
@@ -99,9 +101,9 @@ pub struct ListHead {
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 struct ListPage<'a> {
-    #[serde(deserialize_with = "filled")]
+    #[serde(deserialize_with = "deserialize_non_empty_string")]
     kind: Option<String>,
-    #[serde(deserialize_with = "filled")]
+    #[serde(deserialize_with = "deserialize_non_empty_string")]
     api_version: Option<String>,
     #[serde(deserialize_with = "or_default")]
     metadata: ListMeta,
@@ -112,12 +114,12 @@ struct ListPage<'a> {
 impl ListHead {
     /// Decodes a list without its items.
     pub(crate) fn of(list: &str) -> Result<Self, serde_json::Error> {
-        serde_json::from_str(list).map(ListPage::head)
+        serde_json::from_str(list).map(ListPage::into_head)
     }
 }
 
 impl ListPage<'_> {
-    fn head(self) -> ListHead {
+    fn into_head(self) -> ListHead {
         ListHead {
             kind: self.kind,
             api_version: self.api_version,
@@ -133,7 +135,7 @@ pub fn list(bytes: &[u8], each: impl FnMut(&str)) -> Result<ListHead, serde_json
     if let Some(items) = page.items {
         serde_json::Deserializer::from_str(items.get()).deserialize_seq(Items(each))?;
     }
-    Ok(page.head())
+    Ok(page.into_head())
 }
 
 struct Items<F>(F);

@@ -26,5 +26,5 @@ pub(crate) mod values;
 
 pub use read::SeenPod;
 #[cfg(feature = "live")]
-pub(crate) use read::undecodable;
+pub(crate) use read::undecodable_object_error;
 pub(crate) use read::{SeenLease, SeenNode};

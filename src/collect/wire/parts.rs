@@ -7,7 +7,7 @@ use serde::de::{Deserialize, Deserializer, Error as _, IgnoredAny, MapAccess, Vi
 use serde_json::Error;
 use serde_json::value::RawValue;
 
-use super::json::filled;
+use super::json::deserialize_non_empty_string;
 use super::read::Members;
 
 /// The top-level members of a JSON object that show its kind or are read, mostly still as text. A member that is `null`
@@ -53,7 +53,7 @@ impl<'a> Parts<'a> {
 
     /// Splits the text of a JSON object into its members.
     pub(crate) fn of(text: &'a str) -> Result<Self, Error> {
-        let members = entries::<&RawValue>(text)?;
+        let members = parse_members_in_order::<&RawValue>(text)?;
         Self::of_members(members.iter().map(|(key, value)| (key.as_str(), value.get())))
             .map_err(|(_, error)| error)
     }
@@ -86,7 +86,8 @@ impl<'a> Parts<'a> {
         let [.., client_version, git_version, major, _items] = found;
         let text = |value: Option<&'a str>| {
             value.map_or(Ok(None), |value| {
-                filled(&mut serde_json::Deserializer::from_str(value)).map_err(|error| (value, error))
+                deserialize_non_empty_string(&mut serde_json::Deserializer::from_str(value))
+                    .map_err(|error| (value, error))
             })
         };
         Ok(Self {
@@ -129,7 +130,8 @@ impl<'a> Parts<'a> {
         has_key(self.spec, "containers")
     }
 
-    /// Whether the object is an entry of a list of API resources, whose `kind` is that of the objects which it describes.
+    /// Whether the object is an entry of a list of API resources, whose `kind` is that of the objects which it
+    /// describes.
     pub(crate) const fn is_api_resource(&self) -> bool {
         self.has_verbs && self.metadata.is_none() && self.spec.is_none() && self.status.is_none()
     }
@@ -172,12 +174,12 @@ fn pieces_around<'t, const N: usize>(
 
 /// Whether a member is an object with this key.
 fn has_key(member: Option<&str>, key: &str) -> bool {
-    let members = member.and_then(|text| entries::<IgnoredAny>(text).ok());
+    let members = member.and_then(|text| parse_members_in_order::<IgnoredAny>(text).ok());
     members.is_some_and(|members| members.iter().any(|(own, _)| own == key))
 }
 
 /// The members of an object in their order, also a key that is there twice.
-fn entries<'a, V: Deserialize<'a>>(text: &'a str) -> Result<Vec<(String, V)>, Error> {
+fn parse_members_in_order<'a, V: Deserialize<'a>>(text: &'a str) -> Result<Vec<(String, V)>, Error> {
     struct Entries<V>(PhantomData<V>);
 
     impl<'de, V: Deserialize<'de>> Visitor<'de> for Entries<V> {

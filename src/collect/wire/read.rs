@@ -15,7 +15,9 @@ use super::objects::{
 use super::values::{Entry, Time};
 use crate::inventory::command::mentions_component;
 use crate::inventory::component::{Component, is_component_namespace};
-use crate::inventory::component_pod::{add_on_of, borrows_image, is_etcd, may_be_component};
+use crate::inventory::component_pod::{
+    add_on_of, is_etcd, may_be_component, runs_other_program_from_add_on_image,
+};
 use crate::inventory::extras::Controller;
 use crate::inventory::health::{NotRunning, OperatorState, Trouble};
 use crate::inventory::image::{Reference, may_name_component, names_component};
@@ -26,7 +28,7 @@ use crate::inventory::observed::{
 };
 use crate::inventory::os_image::{OsImage, Release};
 use crate::inventory::platform::platform_prefix_of;
-use crate::inventory::read_gap::{Malformed, UnreadableObject, bounded_text};
+use crate::inventory::read_gap::{Malformed, UnreadableObject, trimmed_excerpt_if_not_empty};
 use crate::inventory::taint::Taint;
 use crate::inventory::unlisted;
 use crate::platforms::local::{KIND_PROVIDER, laptop_image_marker};
@@ -47,8 +49,8 @@ pub(crate) struct Members<E> {
 }
 
 /// The error for an object that cannot be decoded at all.
-pub(crate) fn undecodable(error: &dyn std::fmt::Display) -> Box<UnreadableObject> {
-    let detail = bounded_text(&error.to_string());
+pub(crate) fn undecodable_object_error(error: &dyn std::fmt::Display) -> Box<UnreadableObject> {
+    let detail = trimmed_excerpt_if_not_empty(&error.to_string());
     Box::new(UnreadableObject {
         namespace: None,
         name: None,
@@ -156,7 +158,7 @@ impl<E: Encoded> Members<E> {
                 .and_then(|address| non_empty_string(&address.address)),
             images: images.into_iter().filter_map(component_image_names).collect(),
         };
-        node.shrink();
+        node.shrink_to_fit();
         let heartbeats = conditions.iter().filter_map(|it| it.last_heartbeat_time);
         Ok(SeenNode {
             node,
@@ -164,10 +166,15 @@ impl<E: Encoded> Members<E> {
         })
     }
 
-    /// Reads a Pod, if it may belong to a component; `hosted` is the namespace of `-n`.
-    pub(crate) fn pod(self, wanted: &Wanted, hosted: Option<&str>) -> Result<SeenPod, Box<UnreadableObject>> {
+    /// Reads a Pod, if it may belong to a component; `hosted_namespace` is the namespace of `-n`.
+    pub(crate) fn pod(
+        self,
+        wanted: &Wanted,
+        hosted_namespace: Option<&str>,
+    ) -> Result<SeenPod, Box<UnreadableObject>> {
         let mut object = self.clone().decode_metadata()?;
-        let is_outside = !is_component_namespace(Some(&lossy_str(&object.metadata.namespace)), hosted);
+        let is_outside =
+            !is_component_namespace(Some(&lossy_str(&object.metadata.namespace)), hosted_namespace);
         if is_outside && object.owner().is_none_or(|it| it.kind != "DaemonSet") {
             return Ok(SeenPod::Elsewhere);
         }
@@ -185,7 +192,13 @@ impl<E: Encoded> Members<E> {
             .iter()
             .filter_map(|container| std::str::from_utf8(&container.image).ok());
         let namespace = meta.namespace.as_deref();
-        let is_component = may_be_component(namespace, &meta.name, &meta.labels, images.clone(), hosted);
+        let is_component = may_be_component(
+            namespace,
+            &meta.name,
+            &meta.labels,
+            images.clone(),
+            hosted_namespace,
+        );
         if !is_component {
             // Without containers it is unknown what the Pod runs: its object was cut or trimmed.
             if containers.is_empty() && (!is_outside || self.mentions_add_on()) {
@@ -194,7 +207,8 @@ impl<E: Encoded> Members<E> {
             if is_outside {
                 return Ok(SeenPod::Elsewhere);
             }
-            if !is_etcd(&meta, hosted) && !images.map(Reference::parse).any(|it| it.is_autoscaler()) {
+            if !is_etcd(&meta, hosted_namespace) && !images.map(Reference::parse).any(|it| it.is_autoscaler())
+            {
                 let mut phase = || {
                     object
                         .status::<PodPhase>()
@@ -208,10 +222,10 @@ impl<E: Encoded> Members<E> {
                 return Ok(SeenPod::PassedOver { meta, shown_node });
             }
         }
-        let mut containers: Vec<_> = containers.iter().map(container).collect();
+        let mut containers: Vec<_> = containers.iter().map(to_observed_container).collect();
         if is_outside {
             // A saved file has no commands, so it must not have these containers.
-            containers.retain(|it| !borrows_image(it));
+            containers.retain(|it| !runs_other_program_from_add_on_image(it));
             if !containers.iter().any(|it| add_on_of(it).is_some()) {
                 return Ok(SeenPod::Elsewhere);
             }
@@ -225,7 +239,11 @@ impl<E: Encoded> Members<E> {
             }
             status => status?,
         };
-        let statuses: Vec<_> = status.container_statuses.iter().map(container_status).collect();
+        let statuses: Vec<_> = status
+            .container_statuses
+            .iter()
+            .map(to_observed_container_status)
+            .collect();
         let mut pod = ObservedPod {
             meta,
             node: non_empty_string(&node_name),
@@ -235,7 +253,7 @@ impl<E: Encoded> Members<E> {
             containers,
             statuses: (!statuses.is_empty()).then_some(statuses),
         };
-        pod.shrink();
+        pod.shrink_to_fit();
         Ok(SeenPod::Kept(pod))
     }
 
@@ -277,7 +295,7 @@ impl<E: Encoded> Members<E> {
             name: meta.name,
             version: non_empty_string(&status.k0s_version)
                 .as_deref()
-                .and_then(bounded_text),
+                .and_then(trimmed_excerpt_if_not_empty),
             is_live: None,
         }))
     }
@@ -355,7 +373,7 @@ impl<E: Encoded> Members<E> {
         };
         object.metadata = object.decode("metadata", self.metadata)?;
         if object.metadata.name.len() > LONGEST_NAME {
-            return Err(undecodable(&"its name is longer than 1,024 bytes"));
+            return Err(undecodable_object_error(&"its name is longer than 1,024 bytes"));
         }
         Ok(object)
     }
@@ -384,7 +402,7 @@ impl<E: Encoded> NamedObject<E> {
             .map_err(|detail| {
                 self.error(Malformed::Field {
                     member: member.to_owned(),
-                    detail: bounded_text(&detail),
+                    detail: trimmed_excerpt_if_not_empty(&detail),
                 })
             })
     }
@@ -454,7 +472,7 @@ fn wanted_entries(entries: &[Entry], wanted: impl Fn(&str) -> bool) -> Vec<(Stri
     kept
 }
 
-pub(super) fn container(container: &Container) -> ObservedContainer {
+pub(super) fn to_observed_container(container: &Container) -> ObservedContainer {
     ObservedContainer {
         name: lossy_string(&container.name),
         image: non_empty_string(&container.image),
@@ -467,7 +485,7 @@ pub(super) fn container(container: &Container) -> ObservedContainer {
     }
 }
 
-fn container_status(status: &ContainerStatus) -> observed::ContainerStatus {
+fn to_observed_container_status(status: &ContainerStatus) -> observed::ContainerStatus {
     let waiting = status.state.waiting.iter().map(|it| &it.reason);
     let reason =
         (waiting.chain(status.state.terminated.iter().map(|it| &it.reason))).find_map(non_empty_string);

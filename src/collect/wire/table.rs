@@ -102,7 +102,7 @@ impl TableReader {
     ) -> Result<Option<String>, NoTable> {
         self.buffer.extend_from_slice(chunk);
         let token = if self.columns.is_none() {
-            self.read_head()?
+            self.read_columns_and_continue_token()?
         } else {
             None
         };
@@ -110,7 +110,7 @@ impl TableReader {
         let text = std::str::from_utf8(&self.buffer)
             .unwrap_or_else(|_| self.buffer.utf8_chunks().next().map_or("", |chunk| chunk.valid()));
         let mut rest = text;
-        while let Some(after) = self.read_row(rest, &mut each)? {
+        while let Some(after) = self.read_row_and_return_rest(rest, &mut each)? {
             rest = after;
             self.has_rows = true;
         }
@@ -133,7 +133,7 @@ impl TableReader {
         }
     }
 
-    fn read_head(&mut self) -> Result<Option<String>, NoTable> {
+    fn read_columns_and_continue_token(&mut self) -> Result<Option<String>, NoTable> {
         let Some(at) = memchr::memmem::find(&self.buffer, ROWS) else {
             return Ok(None);
         };
@@ -153,7 +153,7 @@ impl TableReader {
     }
 
     /// Reads the next row and returns the text after it; `None` if no whole row follows.
-    fn read_row<'a>(
+    fn read_row_and_return_rest<'a>(
         &self,
         text: &'a str,
         each: &mut impl FnMut(&str, Option<&str>),

@@ -50,17 +50,20 @@ pub(in crate::inventory) struct DetectionInput<'a> {
 
 /// The platform whose skew limits apply, if it has its own.
 pub(in crate::inventory) fn detect_distribution(seen: &DetectionInput<'_>) -> Option<Detected> {
-    first_detected(seen, |spec| !spec.only_upgrades)
+    first_platform_with_evidence(seen, |spec| !spec.only_upgrades)
 }
 
 /// The platform that upgrades the control plane.
 pub(in crate::inventory) fn detect_platform(seen: &DetectionInput<'_>) -> Option<Detected> {
-    first_detected(seen, |_| true)
+    first_platform_with_evidence(seen, |_| true)
 }
 
-fn first_detected(seen: &DetectionInput<'_>, may_be: impl Fn(&Spec) -> bool) -> Option<Detected> {
+fn first_platform_with_evidence(
+    seen: &DetectionInput<'_>,
+    is_candidate: impl Fn(&Spec) -> bool,
+) -> Option<Detected> {
     Platform::all()
-        .filter(|it| may_be(it.spec()))
+        .filter(|it| is_candidate(it.spec()))
         .find_map(|platform| {
             let mark = seen.evidence_for_platform(platform.spec())?;
             Some(Detected { platform, mark })
@@ -118,8 +121,8 @@ impl<'a> DetectionInput<'a> {
     }
 
     /// The label, annotation or OS image that matches this marker of a platform; `None` for a marker in a version.
-    fn evidence_for_marker(&self, sign: Marker) -> Option<Mark> {
-        match sign {
+    fn evidence_for_marker(&self, marker: Marker) -> Option<Mark> {
+        match marker {
             Marker::Version(_) | Marker::CommitHash => None,
             Marker::Labels(keys) => {
                 let node = self
@@ -160,8 +163,8 @@ impl<'a> DetectionInput<'a> {
 
     /// The first matching node, if at least half of all nodes match. A single node from elsewhere does not decide for
     /// all.
-    fn first_node_if_half_match(&self, shows: impl Fn(&ObservedNode) -> bool) -> Option<&ObservedNode> {
-        let (showing, others): (Vec<_>, Vec<_>) = self.nodes.iter().partition(|(node, _)| shows(node));
+    fn first_node_if_half_match(&self, is_match: impl Fn(&ObservedNode) -> bool) -> Option<&ObservedNode> {
+        let (showing, others): (Vec<_>, Vec<_>) = self.nodes.iter().partition(|(node, _)| is_match(node));
         let count = |nodes: &[(&ObservedNode, usize)]| nodes.iter().map(|(_, count)| count).sum::<usize>();
         (count(&showing) >= count(&others)).then_some(showing.first()?.0)
     }

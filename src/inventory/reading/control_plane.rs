@@ -121,7 +121,7 @@ pub(super) fn is_emulation_reported(pod: &CountedPod<'_>, answers: &[DistinctAns
 pub(super) fn answer_for_single_unread_apiserver<'a>(
     pods: &[CountedPod<'_>],
     answers: &'a [DistinctAnswer],
-    running: Option<usize>,
+    running_apiservers: Option<usize>,
 ) -> Option<&'a DistinctAnswer> {
     let mut apiservers = pods
         .iter()
@@ -133,7 +133,7 @@ pub(super) fn answer_for_single_unread_apiserver<'a>(
     let is_one_server = rest
         .iter()
         .all(|answer| is_same_binary(&answer.version, &first.version));
-    let is_single = running.is_none_or(|running| running == 1);
+    let is_single = running_apiservers.is_none_or(|count| count == 1);
     // If answers differ in the emulated minor, the lowest counts.
     let lowest = answers.iter().filter(|answer| answer.reports_emulation);
     let lowest = lowest.min_by_key(|answer| answer.effective());
@@ -222,9 +222,12 @@ impl DistinctAnswer {
     }
 }
 
-/// The different answers of `/version`, oldest first. A `given` version, from `--server-version`, replaces them all.
-pub(super) fn distinct_answers(versions: &[VersionAnswer], given: Option<&str>) -> Vec<DistinctAnswer> {
-    let mut answers: Vec<DistinctAnswer> = match given.and_then(|given| non_empty(Some(given))) {
+/// The different answers of `/version`, oldest first. The value of `--server-version`, if given, replaces them all.
+pub(super) fn distinct_answers(
+    versions: &[VersionAnswer],
+    server_version_flag: Option<&str>,
+) -> Vec<DistinctAnswer> {
+    let mut answers: Vec<DistinctAnswer> = match server_version_flag.and_then(|it| non_empty(Some(it))) {
         Some(given) => given
             .parse()
             .map(|version| DistinctAnswer {

@@ -19,8 +19,10 @@ use own_proxies::KubeSystemProxies;
 use pods::{CountedPod, Digests, Pods};
 
 use super::cluster::Inventory;
-use super::component::{COMPONENT_NAMESPACE, Component, is_openshift_control_plane, proves_pods_were_read};
-use super::component_pod::claims_with_pods;
+use super::component::{
+    COMPONENT_NAMESPACE, Component, is_openshift_control_plane, proves_component_pods_were_read,
+};
+use super::component_pod::pods_with_their_components;
 use super::details::Details;
 use super::gap::{Gap, GapReason, UnreadPod};
 use super::labels::{COMPUTE_TYPE, OPENSHIFT};
@@ -42,10 +44,10 @@ pub struct ReadOptions {
 pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     let extras = Arc::new(std::mem::take(&mut observed.extras));
     let hosted = non_empty(observed.hosted.as_deref());
-    let templates = daemon_set::stand_ins(&observed.gaps);
-    let mut claimed = claims_with_pods(observed.pods.items(), hosted);
+    let templates = daemon_set::stand_in_pods_of_unread_daemon_sets(&observed.gaps);
+    let mut claimed = pods_with_their_components(observed.pods.items(), hosted);
     claimed.extend(
-        claims_with_pods(&templates, None)
+        pods_with_their_components(&templates, None)
             .into_iter()
             .filter(|_| hosted.is_none()),
     );
@@ -95,7 +97,7 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         platform::detect_platform(&seen),
     );
     let has_component_pod = !pods.counting.is_empty() || !pods.set_aside.is_empty();
-    let gaps = gaps_of_reading(&observed, has_component_pod, &operators);
+    let gaps = gaps_of_failed_or_empty_reads(&observed, has_component_pod, &operators);
     let mut nodes = match (hosted, std::mem::take(&mut observed.nodes)) {
         (None, Listing::Read { items, .. }) => sorted_nodes(items, options),
         _ => Vec::new(),
@@ -148,7 +150,7 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     if *Spec::of(&inventory) == kubespray::SPEC {
         nodes::bind_hosts_to_kubespray_play(&mut inventory.nodes);
     }
-    node::set_binding_minors(&mut inventory.nodes, &inventory.instances, answered);
+    node::set_apiserver_minors_of_bound_nodes(&mut inventory.nodes, &inventory.instances, answered);
     ignore_irrelevant_starting_proxies(&mut inventory);
     daemon_set::set_aside_harmless_gaps(&mut inventory, has_proxies_everywhere);
     gaps::add_derived_gaps(&mut inventory);
@@ -183,27 +185,28 @@ fn sorted_nodes(seen: Vec<ObservedNode>, options: &ReadOptions) -> Vec<Node> {
 
 /// The component pods with an unknown version or emulation.
 fn unread_pods(
-    counting: &[CountedPod<'_>],
+    counted_pods: &[CountedPod<'_>],
     answers: &[DistinctAnswer],
-    adopted: Option<&DistinctAnswer>,
+    single_apiserver_answer: Option<&DistinctAnswer>,
 ) -> Vec<UnreadPod> {
     let unread = |pod: &CountedPod<'_>| {
-        let adopted = adopted.filter(|_| pod.claim.component == Component::KubeApiserver);
-        match adopted {
+        let single_apiserver_answer =
+            single_apiserver_answer.filter(|_| pod.claim.component == Component::KubeApiserver);
+        match single_apiserver_answer {
             None if control_plane::is_emulation_reported(pod, answers) => None,
             None => pod.unread_pod(),
             // The version of a single apiserver is known from `/version`, but its flag may still be unread.
             Some(answer) if answer.reports_emulation => None,
-            Some(_) => pod.unread_emulation(),
+            Some(_) => pod.as_unread_if_emulation_unknown(),
         }
     };
-    counting.iter().filter_map(unread).collect()
+    counted_pods.iter().filter_map(unread).collect()
 }
 
 /// Whether a dump contains the pods of OpenShift's control plane.
-fn has_openshift_control_plane(observed: &Observed, hosted: Option<&str>) -> bool {
+fn has_openshift_control_plane(observed: &Observed, hosted_namespace: Option<&str>) -> bool {
     let is_control_plane =
-        |pod: &ObservedPod| is_openshift_control_plane(pod.meta.namespace.as_deref(), hosted);
+        |pod: &ObservedPod| is_openshift_control_plane(pod.meta.namespace.as_deref(), hosted_namespace);
     observed.origin == Origin::Files && observed.pods.items().iter().any(is_control_plane)
 }
 
@@ -255,7 +258,7 @@ fn ended_proxies_without_replacement(
 }
 
 /// The gaps of reads that were refused, cut, broken or empty.
-fn gaps_of_reading(
+fn gaps_of_failed_or_empty_reads(
     observed: &Observed,
     has_component_pod: bool,
     operators: &BTreeMap<Component, OperatorVersion>,
@@ -316,9 +319,9 @@ pub(crate) fn has_no_pods(observed: &Observed) -> bool {
         Listing::Read {
             listed, items, cut, ..
         } => {
-            let apart = items
-                .iter()
-                .filter(|pod| !proves_pods_were_read(non_empty(pod.meta.namespace.as_deref()), hosted));
+            let apart = items.iter().filter(|pod| {
+                !proves_component_pods_were_read(non_empty(pod.meta.namespace.as_deref()), hosted)
+            });
             hosted.is_none()
                 && *listed <= apart.count()
                 && (observed.origin == Origin::Files

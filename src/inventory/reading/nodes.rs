@@ -45,7 +45,7 @@ pub(super) fn node_from_object(seen: ObservedNode, pool_label: Option<&str>) -> 
         runtime: non_empty(seen.runtime_version.as_deref()).map(str::to_owned),
         ..Node::default()
     };
-    node.binding = binding_kind(&node, &seen).map(|kind| Binding {
+    node.binding = why_kubelet_upgrades_with_apiserver(&node, &seen).map(|kind| Binding {
         kind,
         apiserver: None,
     });
@@ -108,7 +108,7 @@ fn kubelet_version_contains(node: &Node, suffix: &str) -> bool {
 }
 
 /// Why the kubelet and the kube-apiserver of this node are upgraded together, if they are.
-pub(super) fn binding_kind(node: &Node, seen: &ObservedNode) -> Option<BindingKind> {
+pub(super) fn why_kubelet_upgrades_with_apiserver(node: &Node, seen: &ObservedNode) -> Option<BindingKind> {
     let label = |key: &str| seen.meta.label(key);
     if node.virtual_node.is_some() {
         None

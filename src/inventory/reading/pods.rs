@@ -68,7 +68,7 @@ impl CountedPod<'_> {
     }
 
     /// The pod with its unread emulation, if its version is known from another source.
-    pub(super) fn unread_emulation(&self) -> Option<UnreadPod> {
+    pub(super) fn as_unread_if_emulation_unknown(&self) -> Option<UnreadPod> {
         (self.emulation() == EmulationFlag::Unread)
             .then(|| unread_pod(self.pod, &self.claim, WhyUnread::Emulation))
     }
@@ -232,29 +232,29 @@ fn container_version(
         })
 }
 
-/// The version that overrides the `own` tag of an image that is also pinned by digest: that of the `running` container,
-/// or the oldest of those that the Nodes have `listed` for the digest.
+/// The version that overrides the tag of an image that is also pinned by digest: that of the running container, or the
+/// oldest of `digest_versions`, which the Nodes list for the digest.
 fn version_overriding_tag(
-    own: &Version,
-    running: Option<&Version>,
-    mut listed: Vec<&Version>,
+    tag_version: &Version,
+    running_version: Option<&Version>,
+    mut digest_versions: Vec<&Version>,
 ) -> Option<Version> {
-    listed.sort_by_key(|it| (it.patch().is_none(), it.patch(), it.raw()));
-    let agreed =
-        (listed.first().copied()).filter(|first| listed.iter().all(|it| it.minor() == first.minor()));
-    if let Some(other) = running
+    digest_versions.sort_by_key(|it| (it.patch().is_none(), it.patch(), it.raw()));
+    let agreed = (digest_versions.first().copied())
+        .filter(|first| digest_versions.iter().all(|it| it.minor() == first.minor()));
+    if let Some(other) = running_version
         .into_iter()
         .chain(agreed)
-        .find(|it| it.minor() != own.minor())
+        .find(|it| it.minor() != tag_version.minor())
     {
         return Some(other.clone());
     }
-    listed.retain(|it| it.minor() == own.minor());
-    let patch = own.patch()?;
-    if listed.iter().any(|it| it.patch() == Some(patch)) {
+    digest_versions.retain(|it| it.minor() == tag_version.minor());
+    let patch = tag_version.patch()?;
+    if digest_versions.iter().any(|it| it.patch() == Some(patch)) {
         return None;
     }
-    let mut shown = running.into_iter().chain(listed);
+    let mut shown = running_version.into_iter().chain(digest_versions);
     shown
         .find(|it| it.patch().is_some_and(|other| other != patch))
         .cloned()

@@ -26,29 +26,30 @@ impl<'a> Skew<'a> {
         }
     }
 
-    /// The bits of the rules that `component` breaks if it runs the minor `own`.
-    pub(super) fn broken_rule_bits(&self, component: Component, own: Minor) -> u8 {
+    /// The bits of the rules that `component` breaks if it runs the minor `component_minor`.
+    pub(super) fn broken_rule_bits(&self, component: Component, component_minor: Minor) -> u8 {
         let Apiservers { lo, hi } = self.apiservers;
         let is_behind = self
             .policy
-            .is_behind_today(component, own, hi, self.min_compatibility);
-        (u8::from(is_behind) * BEHIND) | (u8::from(self.policy.is_newer(component, own, lo)) * NEWER)
+            .is_behind_today(component, component_minor, hi, self.min_compatibility);
+        (u8::from(is_behind) * BEHIND)
+            | (u8::from(self.policy.is_newer(component, component_minor, lo)) * NEWER)
     }
 
     /// The bit of the pair rule if a kube-proxy is too far from its kubelet, else 0. The apiservers do not matter for it.
-    pub(super) fn pair_rule_bit(&self, kube_proxy: Minor, kubelet: Minor) -> u8 {
+    pub(super) fn kubelet_proxy_skew_bit(&self, kube_proxy: Minor, kubelet: Minor) -> u8 {
         u8::from(self.policy.is_pair_apart(kube_proxy, kubelet)) * APART
     }
 }
 
 /// Keeps only the bit of the rule that limits the distance between a kube-proxy and its kubelet.
-pub(super) const fn only_pair_bit(bits: u8) -> u8 {
-    bits & APART
+pub(super) const fn only_kubelet_proxy_skew_bit(broken_rule_bits: u8) -> u8 {
+    broken_rule_bits & APART
 }
 
-/// Whether `bits` says that a component is too far behind the newest kube-apiserver.
-pub(super) const fn is_behind(bits: u8) -> bool {
-    bits & BEHIND != 0
+/// Whether `broken_rule_bits` says that a component is too far behind the newest kube-apiserver.
+pub(super) const fn is_behind(broken_rule_bits: u8) -> bool {
+    broken_rule_bits & BEHIND != 0
 }
 
 /// The rule for a kubelet or a kube-proxy that is too far behind after a hop.

@@ -66,8 +66,8 @@ impl Host<'_> {
     }
 
     /// Whether the kubelet and the static kube-proxies run the minor of the host's own apiserver.
-    pub(super) fn moves_with_own_apiserver(&self, lo: Minor) -> bool {
-        let own = self.own_apiserver.map(|own| own.max(lo));
+    pub(super) fn moves_with_own_apiserver(&self, oldest_apiserver: Minor) -> bool {
+        let own = self.own_apiserver.map(|own| own.max(oldest_apiserver));
         own.is_some_and(|own| self.runs_all_at(own))
     }
 
@@ -114,8 +114,8 @@ impl Host<'_> {
                 continue;
             }
             let pair = match self.kubelet {
-                Some(kubelet) if has_moved => skew.pair_rule_bit(minor, kubelet),
-                _ => flags::only_pair_bit(pod.bits),
+                Some(kubelet) if has_moved => skew.kubelet_proxy_skew_bit(minor, kubelet),
+                _ => flags::only_kubelet_proxy_skew_bit(pod.bits),
             };
             let now = skew.broken_rule_bits(Component::KubeProxy, minor) | pair;
             if now & !pod.bits != 0 && added.is_none() {
@@ -129,7 +129,7 @@ impl Host<'_> {
     /// Stores the distance of each kube-proxy that is too far from the kubelet.
     pub(super) fn record_pair_distances(&mut self) {
         for pod in &mut self.pods {
-            let is_apart = flags::only_pair_bit(pod.bits) != 0;
+            let is_apart = flags::only_kubelet_proxy_skew_bit(pod.bits) != 0;
             let pair = pod.minor.zip(self.kubelet).filter(|_| is_apart);
             pod.distance = pair.map_or(0, |(minor, kubelet)| minor.distance(kubelet));
         }

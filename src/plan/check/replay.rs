@@ -23,7 +23,8 @@ pub fn check(
         return Err(Broken::End("no kube-apiserver's version is known".to_owned()));
     };
     // Nothing is known of the version that the platform will choose.
-    (replay.managers).retain(|it| platforms::chooser_of(it.component, inventory).is_none());
+    (replay.managers)
+        .retain(|it| platforms::terms_if_platform_chooses_version(it.component, inventory).is_none());
     for (index, step) in plan.steps.iter().enumerate() {
         replay.step = index + 1;
         replay.apply_step(step)?;

@@ -111,10 +111,10 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
     }
 
     /// Whether this host runs something newer than the target, and does not go back with its own kube-apiserver.
-    fn must_roll(&self, index: usize) -> bool {
-        let host = &self.replay.hosts[index];
+    fn must_roll(&self, host_index: usize) -> bool {
+        let host = &self.replay.hosts[host_index];
         let mut own = host.kubelet.into_iter().chain(host.static_proxy_minors());
-        !self.bound[index] && own.any(|minor| minor > self.target)
+        !self.bound[host_index] && own.any(|minor| minor > self.target)
     }
 
     fn apply_roll(&mut self, step: &Step) -> Result<(), Broken> {
@@ -136,7 +136,7 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
             kube_proxy = kube_proxy.max(host.static_proxy_minors().max());
             with_static.extend(host.has_static_proxy().then_some(name));
             host.move_to(self.to);
-            self.replay.judge_host(index, &skew)?;
+            self.replay.check_moved_host_breaks_no_new_rule(index, &skew)?;
         }
         if kubelet.or(kube_proxy) != Some(step.from) || *step.kube_proxy_of != with_static {
             return Err(self.impossible_step_error("what it says to move is not what moves"));
@@ -167,7 +167,7 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
         self.replay.move_workload_to(workload, self.to);
         let skew = self.replay.current_skew();
         for host in hosts {
-            self.replay.judge_host(host, &skew)?;
+            self.replay.check_moved_host_breaks_no_new_rule(host, &skew)?;
         }
         self.replay.updates += 1;
         Ok(())
@@ -186,7 +186,8 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
         if newest != Some(step.from) || step.to != to {
             return Err(self.impossible_step_error("no manager moves as it says"));
         }
-        self.replay.judge_managers(&self.replay.current_skew())
+        self.replay
+            .check_managers_break_no_new_rule(&self.replay.current_skew())
     }
 
     /// The first component that is still too new when the first kube-apiserver goes back.
@@ -226,7 +227,8 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
             lo: before.lo.min(self.target),
             hi: before.hi,
         };
-        let is_spread = self.replay.are_apart || self.replay.policy.is_spread(half.lo, half.hi);
+        let is_spread =
+            self.replay.are_apart || self.replay.policy.are_apiservers_too_far_apart(half.lo, half.hi);
         let today = self.replay.min_compatibility;
         self.check_after_apiserver_change(&Skew::new(self.replay.policy, half, today), true, is_spread)?;
         for (binary, effective) in &mut self.replay.apiservers {
@@ -258,11 +260,11 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
     fn check_after_apiserver_change(
         &mut self,
         skew: &Skew<'_>,
-        is_half: bool,
-        is_spread: bool,
+        is_mid_hop: bool,
+        are_apiservers_too_far_apart: bool,
     ) -> Result<(), Broken> {
         for index in 0..self.replay.hosts.len() {
-            let is_exempt = is_half && self.bound[index];
+            let is_exempt = is_mid_hop && self.bound[index];
             let host: &mut Host<'_> = &mut self.replay.hosts[index];
             if let Some((component, bits)) = host.update_broken_rules(skew, true, is_exempt) {
                 let name = host.name;
@@ -271,12 +273,12 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
                     .new_violation_error(name, flags::first_broken_rule(component, bits)));
             }
         }
-        self.replay.judge_managers(skew)?;
-        if is_spread && !self.replay.are_apart {
+        self.replay.check_managers_break_no_new_rule(skew)?;
+        if are_apiservers_too_far_apart && !self.replay.are_apart {
             let rule = &rules::apart::APISERVERS;
             return Err(self.replay.new_violation_error("kube-apiserver", rule));
         }
-        self.replay.are_apart = is_spread;
+        self.replay.are_apart = are_apiservers_too_far_apart;
         Ok(())
     }
 }

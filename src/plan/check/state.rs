@@ -270,7 +270,7 @@ impl<'a> Replay<'a> {
         [Some(self.apiserver_range()), binaries]
             .into_iter()
             .flatten()
-            .any(|span| self.policy.is_spread(span.lo, span.hi))
+            .any(|span| self.policy.are_apiservers_too_far_apart(span.lo, span.hi))
     }
 
     /// Whether nodes move only one minor in each roll.

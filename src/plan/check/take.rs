@@ -76,7 +76,7 @@ impl Replay<'_> {
                 lo: step.to.older_by(1),
                 ..half
             };
-            let is_spread = self.are_apart || self.policy.is_spread(last.lo, last.hi);
+            let is_spread = self.are_apart || self.policy.are_apiservers_too_far_apart(last.lo, last.hi);
             self.check_after_apiserver_change(
                 &Skew::new(self.policy, half, None),
                 HopPoint::Half(half.lo),
@@ -86,7 +86,7 @@ impl Replay<'_> {
             for manager in self.managers.iter_mut().filter(|it| it.minor == before.lo) {
                 manager.minor = last.lo;
             }
-            self.judge_managers(&Skew::new(self.policy, last, None))?;
+            self.check_managers_break_no_new_rule(&Skew::new(self.policy, last, None))?;
         }
         for index in moves {
             let (binary, effective) = &mut self.apiservers[index];
@@ -123,18 +123,21 @@ impl Replay<'_> {
             has_moved,
             self.are_apiservers_too_far_apart(),
         )?;
-        self.judge_managers(&self.current_skew())?;
+        self.check_managers_break_no_new_rule(&self.current_skew())?;
         for manager in &mut self.managers {
             manager.minor = manager.minor.max(step.to);
         }
-        self.judge_managers(&self.current_skew())
+        self.check_managers_break_no_new_rule(&self.current_skew())
     }
 
     /// Whether the kubelet and a kube-proxy of this host are too far apart when only one of them has moved in a hop. A
     /// host that moves with its own apiserver moves before the platform's DaemonSet, and any other after it.
     fn breaks_pair_during_hop(&self, host: &Host<'_>, step: &Step) -> bool {
         let is_bound = host.moves_with_own_apiserver(step.from);
-        let mut near = host.pods.iter().filter(|pod| flags::only_pair_bit(pod.bits) == 0);
+        let mut near = host
+            .pods
+            .iter()
+            .filter(|pod| flags::only_kubelet_proxy_skew_bit(pod.bits) == 0);
         near.any(|pod| match (pod.workload, pod.minor.zip(host.kubelet)) {
             (Some(_), Some((proxy, kubelet))) if is_bound => {
                 self.policy.is_pair_apart(proxy, kubelet.max(step.to))
@@ -189,7 +192,7 @@ impl Replay<'_> {
         }
     }
 
-    fn check_and_count_window(&mut self, step: &Step) -> Result<(), Broken> {
+    fn check_and_count_maintenance_window(&mut self, step: &Step) -> Result<(), Broken> {
         let is_roll = step.kind == StepKind::Kubelets;
         if is_roll && !self.in_window {
             self.windows += 1;
@@ -210,7 +213,7 @@ impl Replay<'_> {
     }
 
     fn apply_roll(&mut self, step: &Step) -> Result<(), Broken> {
-        self.check_and_count_window(step)?;
+        self.check_and_count_maintenance_window(step)?;
         if step.to > self.apiserver_range().lo {
             return Err(
                 self.impossible_step_error(format!("{} is newer than the oldest kube-apiserver", step.to))
@@ -256,7 +259,7 @@ impl Replay<'_> {
                 from = Some(kubelet);
             }
             host.move_to(step.to);
-            self.judge_host(index, &skew)?;
+            self.check_moved_host_breaks_no_new_rule(index, &skew)?;
         }
         with_static.sort_unstable();
         if from.or(lowest) != Some(step.from) || *step.kube_proxy_of != with_static {
@@ -285,7 +288,7 @@ impl Replay<'_> {
     }
 
     fn apply_proxy_update(&mut self, step: &Step) -> Result<(), Broken> {
-        self.check_and_count_window(step)?;
+        self.check_and_count_maintenance_window(step)?;
         if step.to > self.apiserver_range().lo {
             return Err(
                 self.impossible_step_error(format!("{} is newer than the oldest kube-apiserver", step.to))
@@ -305,14 +308,14 @@ impl Replay<'_> {
             return Err(self.impossible_step_error("what it says to move is not what moves"));
         }
         self.updates += 1;
-        self.move_workload_and_judge_hosts(workload, step.to)
+        self.move_workload_and_check_its_hosts(workload, step.to)
     }
 
-    fn move_workload_and_judge_hosts(&mut self, workload: usize, to: Minor) -> Result<(), Broken> {
+    fn move_workload_and_check_its_hosts(&mut self, workload: usize, to: Minor) -> Result<(), Broken> {
         self.move_workload_to(workload, to);
         let skew = self.current_skew();
         for host in self.workloads[workload].hosts.clone() {
-            self.judge_host(host, &skew)?;
+            self.check_moved_host_breaks_no_new_rule(host, &skew)?;
         }
         Ok(())
     }
@@ -332,9 +335,9 @@ impl Replay<'_> {
             let Some(workload) = known.filter(|&workload| self.workloads[workload].follows) else {
                 return Err(self.impossible_step_error("it names a workload that the platform does not move"));
             };
-            self.move_workload_and_judge_hosts(workload, step.to)?;
+            self.move_workload_and_check_its_hosts(workload, step.to)?;
         }
-        self.judge_managers(&self.current_skew())
+        self.check_managers_break_no_new_rule(&self.current_skew())
     }
 
     pub(super) fn new_violation_error(&self, subject: &str, rule: &'static Rule) -> Broken {
@@ -346,7 +349,11 @@ impl Replay<'_> {
     }
 
     /// Judges a host again after it moved.
-    pub(super) fn judge_host(&mut self, host: usize, skew: &Skew<'_>) -> Result<(), Broken> {
+    pub(super) fn check_moved_host_breaks_no_new_rule(
+        &mut self,
+        host: usize,
+        skew: &Skew<'_>,
+    ) -> Result<(), Broken> {
         match self.hosts[host].update_broken_rules(skew, true, false) {
             Some((component, bits)) => {
                 Err(self
@@ -356,7 +363,7 @@ impl Replay<'_> {
         }
     }
 
-    pub(super) fn judge_managers(&mut self, skew: &Skew<'_>) -> Result<(), Broken> {
+    pub(super) fn check_managers_break_no_new_rule(&mut self, skew: &Skew<'_>) -> Result<(), Broken> {
         for index in 0..self.managers.len() {
             let manager = &mut self.managers[index];
             let now = skew.broken_rule_bits(manager.component, manager.minor);
@@ -378,17 +385,17 @@ impl Replay<'_> {
     fn check_after_apiserver_change(
         &mut self,
         skew: &Skew<'_>,
-        pass: HopPoint,
+        hop_point: HopPoint,
         has_moved: bool,
-        is_spread: bool,
+        are_apiservers_too_far_apart: bool,
     ) -> Result<(), Broken> {
         for index in 0..self.hosts.len() {
             let host = &mut self.hosts[index];
-            let is_exempt = matches!(pass, HopPoint::Half(lo) if host.moves_with_own_apiserver(lo));
+            let is_exempt = matches!(hop_point, HopPoint::Half(lo) if host.moves_with_own_apiserver(lo));
             let added = host.update_broken_rules(skew, has_moved, is_exempt);
             if let Some(component) = host
                 .component_too_far_behind(is_exempt)
-                .filter(|_| pass != HopPoint::Levelled)
+                .filter(|_| hop_point != HopPoint::Levelled)
             {
                 return Err(Broken::Stranded {
                     step: self.step,
@@ -401,10 +408,10 @@ impl Replay<'_> {
                     .new_violation_error(self.hosts[index].name, flags::newly_broken_rule(component, bits)));
             }
         }
-        if is_spread && !self.are_apart {
+        if are_apiservers_too_far_apart && !self.are_apart {
             return Err(self.new_violation_error("kube-apiserver", &rules::apart::APISERVERS));
         }
-        self.are_apart = is_spread;
+        self.are_apart = are_apiservers_too_far_apart;
         Ok(())
     }
 }

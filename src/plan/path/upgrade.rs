@@ -59,13 +59,16 @@ pub fn path(
     hops
 }
 
-/// Marks the hop to `before` and all later hops as blocked, because the plan stops there. Without `before`, only the last
+/// Marks the hop to `first_blocked_minor` and all later hops as blocked, because the plan stops there. Without `first_blocked_minor`, only the last
 /// hop is marked.
-fn block_hops_from(hops: &mut [PathHop], before: Option<Minor>) {
+fn block_hops_from(hops: &mut [PathHop], first_blocked_minor: Option<Minor>) {
     let last = hops.last().map(|hop| hop.to);
 
     let mut is_first = true;
-    for hop in hops.iter_mut().filter(|hop| Some(hop.to) >= before.or(last)) {
+    for hop in hops
+        .iter_mut()
+        .filter(|hop| Some(hop.to) >= first_blocked_minor.or(last))
+    {
         if hop.verdict != Verdict::Blocked {
             hop.verdict = Verdict::Blocked;
             if is_first {
@@ -121,7 +124,7 @@ impl PathJudge<'_> {
                 added: self.keys_only_in(&after, &before),
                 resolved: self.keys_only_in(&before, &after),
                 carried: carried
-                    .map(|(key, finding)| self.keys_for_whole_class(key, finding).count())
+                    .map(|(key, finding)| self.finding_keys_for_whole_node_class(key, finding).count())
                     .sum(),
                 move_first: self.nodes_to_upgrade_first(&as_target),
             });
@@ -134,14 +137,14 @@ impl PathJudge<'_> {
     fn keys_only_in(&self, some: &FindingsByKey, others: &FindingsByKey) -> Vec<String> {
         let only = some.iter().filter(|(key, _)| !others.contains_key(*key));
         let mut keys: Vec<String> = only
-            .flat_map(|(key, finding)| self.keys_for_whole_class(key, finding))
+            .flat_map(|(key, finding)| self.finding_keys_for_whole_node_class(key, finding))
             .collect();
         keys.sort_unstable();
         keys
     }
 
     /// The keys that a finding stands for: one for each node of its class if the key names a node, else only `key`.
-    fn keys_for_whole_class<'k>(
+    fn finding_keys_for_whole_node_class<'k>(
         &'k self,
         key: &'k str,
         finding: &'k Finding,
@@ -202,7 +205,8 @@ impl PathJudge<'_> {
     fn control_plane_at(&self, minor: Minor) -> Vec<Instance> {
         let instances = self.inventory.instances.iter().cloned();
         let moved = instances.map(|mut instance| {
-            let follows = platforms::chooser_of(instance.component, self.inventory).is_none();
+            let follows =
+                platforms::terms_if_platform_chooses_version(instance.component, self.inventory).is_none();
             if let (true, Some(effective)) = (follows, instance.effective()) {
                 let binary = instance.version.as_ref().map_or(effective, Version::minor);
                 if binary < minor {
@@ -274,7 +278,7 @@ fn index_by_key(findings: Vec<Finding>) -> FindingsByKey {
 mod tests {
     use super::*;
     use crate::inventory::{InstanceSource, Kubelet, Node};
-    use crate::policy::evaluate_by;
+    use crate::policy::evaluate_with_rules;
     use crate::policy::evidence::{Evidence, Nodes};
     use crate::policy::rules::Allows;
 
@@ -341,7 +345,7 @@ mod tests {
             target: "1.37".parse().ok(),
             ..Question::default()
         };
-        let assessment = evaluate_by(RULES, &inventory, &policy, &question, None);
+        let assessment = evaluate_with_rules(RULES, &inventory, &policy, &question, None);
         let hops = path(&inventory, &policy, &question, &assessment, None);
         let key = NO_ODD_NODES.name.to_owned();
         let told: Vec<_> = hops

@@ -62,7 +62,7 @@ impl Problem {
             profile.floor = newest
                 .newest_in_pool_of(node)
                 .filter(|&newest| Some(newest) > profile.kubelet);
-            profile.in_rollout = rollout.lists(node) || options.unfinished.nodes.contains(&node.name);
+            profile.in_rollout = rollout.contains_node(node) || options.unfinished.nodes.contains(&node.name);
             if profile.is_planned
                 && settings.whole_pools.includes_pool_of(node)
                 && !stays_at_apiserver_minor(&profile, before_hops)
@@ -121,10 +121,10 @@ impl Problem {
 }
 
 /// Whether a node is a control-plane machine that the hops keep at its apiserver's minor, so that no roll of its pool
-/// concerns it. `before_hops` is the oldest apiserver after the emulation steps, which move no machine: beside a binary
+/// concerns it. `oldest_apiserver_before_hops` is the oldest apiserver after the emulation steps, which move no machine: beside a binary
 /// of 1.34 that emulates 1.33, kubelet 1.34 keeps up and kubelet 1.33 does not.
-fn stays_at_apiserver_minor(profile: &Profile, before_hops: Minor) -> bool {
-    matches!(profile.follows, Follows::Apiserver(own) if profile.version_today() >= Some(own.max(before_hops)))
+fn stays_at_apiserver_minor(profile: &Profile, oldest_apiserver_before_hops: Minor) -> bool {
+    matches!(profile.follows, Follows::Apiserver(own) if profile.version_today() >= Some(own.max(oldest_apiserver_before_hops)))
 }
 
 /// Makes one group of each class. The classes of a pool that is rolled as a whole share a group.
@@ -134,7 +134,7 @@ fn group_classes(classes: Vec<NodeClass>) -> Vec<NodeGroup> {
     for class in classes {
         let pool = class.profile.pool.clone();
         if let Some(&known) = pool.as_ref().and_then(|pool| of_pool.get(pool)) {
-            groups[known].add(class);
+            groups[known].add_node_class(class);
         } else {
             of_pool.extend(pool.map(|pool| (pool, groups.len())));
             groups.push(NodeGroup::new(class));
@@ -223,7 +223,7 @@ fn judged_manager(instance: &Instance, inventory: &Inventory) -> Option<Manager>
         component: instance.component,
         name: instance.name.clone(),
         minor: instance.effective()?,
-        is_chosen: platforms::chooser_of(instance.component, inventory).is_some(),
+        is_chosen: platforms::terms_if_platform_chooses_version(instance.component, inventory).is_some(),
     })
 }
 

@@ -57,12 +57,12 @@ impl GroupVersion {
         }
     }
 
-    /// Whether a class runs the minor of its own apiserver, and so is upgraded with it. The oldest apiserver is at `lo`.
-    pub(crate) fn moves_with_own_apiserver(self, class: &NodeClass, lo: Minor) -> bool {
+    /// Whether a class runs the minor of its own apiserver, and so is upgraded with it. The oldest apiserver is at `oldest_apiserver`.
+    pub(crate) fn moves_with_own_apiserver(self, class: &NodeClass, oldest_apiserver: Minor) -> bool {
         let Follows::Apiserver(own) = class.profile.follows else {
             return false;
         };
-        let own = Some(own.max(lo));
+        let own = Some(own.max(oldest_apiserver));
         self.minor_of_class(class) == own && class.lowest_minor_to_follow_apiserver() <= own
     }
 

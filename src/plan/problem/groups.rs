@@ -170,7 +170,7 @@ impl NodeGroup {
         }
     }
 
-    pub(crate) fn add(&mut self, class: NodeClass) {
+    pub(crate) fn add_node_class(&mut self, class: NodeClass) {
         self.start = None;
         // Of the machines in a pool, some may be bound to their apiserver while others are not.
         let is_shared = |&follows: &Follows| {
@@ -217,7 +217,7 @@ impl NodeGroup {
     }
 
     /// The work of judging the group, compared with a node that has a kube-proxy or two.
-    pub(crate) fn work_to_judge(&self) -> usize {
+    pub(crate) fn relative_cost_of_skew_check(&self) -> usize {
         let components = |class: &NodeClass| 1 + class.profile.pods.len() + class.profile.statics.len();
         self.classes
             .iter()

@@ -88,7 +88,7 @@ impl Hops {
     }
 
     /// The index in [`Self::moments`] of the middle of the hop after `slot`.
-    pub(crate) fn mid_hop_moment(&self, slot: usize) -> usize {
+    pub(crate) fn moment_index_of_mid_hop(&self, slot: usize) -> usize {
         self.slots.len() + slot
     }
 }

@@ -19,12 +19,12 @@ pub(crate) struct Moment {
 }
 
 impl Moment {
-    pub(crate) fn is_behind(self, policy: &Policy, component: Component, own: Minor) -> bool {
-        policy.is_behind_today(component, own, self.hi, self.min_compatibility)
+    pub(crate) fn is_behind(self, policy: &Policy, component: Component, component_minor: Minor) -> bool {
+        policy.is_behind_today(component, component_minor, self.hi, self.min_compatibility)
     }
 
-    pub(crate) fn is_newer(self, policy: &Policy, component: Component, own: Minor) -> bool {
-        policy.is_newer(component, own, self.lo)
+    pub(crate) fn is_newer(self, policy: &Policy, component: Component, component_minor: Minor) -> bool {
+        policy.is_newer(component, component_minor, self.lo)
     }
 }
 
@@ -82,20 +82,20 @@ impl<'a> SkewRules<'a> {
 
     fn broken_bits_against_apiservers(
         &self,
-        known: &[Cell<u8>],
+        cache: &[Cell<u8>],
         component: Component,
         moment: usize,
-        own: Minor,
+        component_minor: Minor,
     ) -> u8 {
         let cell = self
-            .cache_index(own)
-            .map(|index| &known[moment * self.span + index]);
+            .cache_index(component_minor)
+            .map(|index| &cache[moment * self.span + index]);
         if let Some(kept) = cell.map(Cell::get).filter(|&kept| kept != UNASKED) {
             return kept;
         }
         let at = self.moments[moment];
-        let asked = (u8::from(at.is_behind(self.policy, component, own)) * BEHIND)
-            | (u8::from(at.is_newer(self.policy, component, own)) * NEWER);
+        let asked = (u8::from(at.is_behind(self.policy, component, component_minor)) * BEHIND)
+            | (u8::from(at.is_newer(self.policy, component, component_minor)) * NEWER);
         if let Some(cell) = cell {
             cell.set(asked);
         }
@@ -103,7 +103,7 @@ impl<'a> SkewRules<'a> {
     }
 
     /// Whether a kube-proxy is too far from the kubelet of its node.
-    pub(crate) fn is_apart(&self, kube_proxy: Minor, kubelet: Minor) -> bool {
+    pub(crate) fn is_proxy_too_far_from_kubelet(&self, kube_proxy: Minor, kubelet: Minor) -> bool {
         let indexes = self.cache_index(kube_proxy).zip(self.cache_index(kubelet));
         let cell = indexes.map(|(proxy, kubelet)| &self.pairs[proxy * self.span + kubelet]);
         if let Some(kept) = cell.map(Cell::get).filter(|&kept| kept != UNASKED) {
@@ -116,17 +116,18 @@ impl<'a> SkewRules<'a> {
         asked
     }
 
-    pub(crate) fn is_kubelet_behind(&self, moment: usize, own: Minor) -> bool {
-        self.broken_bits_against_apiservers(&self.kubelets, Component::Kubelet, moment, own) & BEHIND != 0
+    pub(crate) fn is_kubelet_behind(&self, moment: usize, kubelet: Minor) -> bool {
+        self.broken_bits_against_apiservers(&self.kubelets, Component::Kubelet, moment, kubelet) & BEHIND != 0
     }
 
-    pub(crate) fn is_proxy_behind(&self, moment: usize, own: Minor) -> bool {
-        self.broken_bits_against_apiservers(&self.kube_proxies, Component::KubeProxy, moment, own) & BEHIND
+    pub(crate) fn is_proxy_behind(&self, moment: usize, kube_proxy: Minor) -> bool {
+        self.broken_bits_against_apiservers(&self.kube_proxies, Component::KubeProxy, moment, kube_proxy)
+            & BEHIND
             != 0
     }
 
     /// The rules that a kubelet and its kube-proxies break at `moment`. Without a kubelet there are no pairs.
-    pub(crate) fn judge(
+    pub(crate) fn broken_rules_of_node(
         &self,
         kubelet: Option<Minor>,
         proxies: impl Iterator<Item = Minor>,
@@ -140,7 +141,7 @@ impl<'a> SkewRules<'a> {
         for (position, own) in proxies.enumerate() {
             let mut bits =
                 self.broken_bits_against_apiservers(&self.kube_proxies, Component::KubeProxy, moment, own);
-            if kubelet.is_some_and(|kubelet| self.is_apart(own, kubelet)) {
+            if kubelet.is_some_and(|kubelet| self.is_proxy_too_far_from_kubelet(own, kubelet)) {
                 bits |= APART;
             }
             all.0 |= u64::from(bits) << (BITS_PER_COMPONENT * (1 + position.min(MOST_PROXIES - 1)));

@@ -163,7 +163,7 @@ impl<'a> Rollback<'a> {
         let profile = &moving.class.profile;
         let statics = profile.statics.iter().map(|&own| version.unwrap_or(own));
         let kubelet = profile.kubelet.map(|own| version.unwrap_or(own));
-        self.skew.judge(
+        self.skew.broken_rules_of_node(
             kubelet,
             statics.chain(self.workload_proxy_minors(moving, daemon_set)),
             moment,
@@ -295,7 +295,7 @@ impl<'a> Rollback<'a> {
         if is_stopped {
             let profile = &moving.class.profile;
             let pods = moving.pods.iter().map(|&(_, minor)| minor);
-            self.skew.judge(
+            self.skew.broken_rules_of_node(
                 profile.kubelet,
                 profile.statics.iter().copied().chain(pods),
                 TODAY,
@@ -333,14 +333,19 @@ impl<'a> Rollback<'a> {
         Some((moving.class, behind))
     }
 
-    /// Whether a manager at the minor `own` is too new, and whether it is too old: at the end of the rollback, or with
+    /// Whether a manager at the minor `manager_minor` is too new, and whether it is too old: at the end of the rollback, or with
     /// `is_stopped` today.
-    pub(crate) fn judge_manager(&self, component: Component, own: Minor, is_stopped: bool) -> ManagerSkew {
+    pub(crate) fn judge_manager(
+        &self,
+        component: Component,
+        manager_minor: Minor,
+        is_stopped: bool,
+    ) -> ManagerSkew {
         let at = self.moments[if is_stopped { TODAY } else { BACK }];
         let policy = self.skew.policy();
         ManagerSkew {
-            is_newer: at.is_newer(policy, component, own),
-            is_behind: at.is_behind(policy, component, own),
+            is_newer: at.is_newer(policy, component, manager_minor),
+            is_behind: at.is_behind(policy, component, manager_minor),
         }
     }
 

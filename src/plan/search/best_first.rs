@@ -12,7 +12,7 @@ use std::collections::{BinaryHeap, HashMap};
 use std::rc::Rc;
 
 use super::bound_table::SlotSet;
-use super::budget::Work;
+use super::budget::StepAllowance;
 use super::lower_bounds::LowerBounds;
 use super::model::{Cost, Counts, Model, NEVER, Schedule};
 use super::partial::{Entry, Event, MAX_SLOTS, PartialSchedule, Rank, is_at_least_as_good, moves_leading_to};
@@ -57,7 +57,7 @@ pub(crate) struct Search<'a> {
     /// The index of the subproblem.
     pub(crate) subproblem: usize,
     /// The remaining limit on work.
-    pub(crate) work: &'a Work,
+    pub(crate) work: &'a StepAllowance,
 }
 
 /// The work for storing the schedules of a group, compared with judging a state once.
@@ -65,7 +65,7 @@ const WORK_TO_STORE_GROUP: usize = 16;
 
 impl Search<'_> {
     /// Searches for the cheapest schedule that meets `query`.
-    pub(crate) fn run(&self, query: &Query) -> Outcome {
+    pub(crate) fn find_cheapest_schedule(&self, query: &Query) -> Outcome {
         let mut run = BestFirst {
             search: self,
             subproblem: &self.model.problem.subproblems[self.subproblem],
@@ -93,7 +93,7 @@ impl Search<'_> {
                 });
             }
             if !run.partials[partial].is_beaten {
-                run.expand(entry);
+                run.queue_successors(entry);
             }
         }
     }
@@ -162,11 +162,13 @@ impl BestFirst<'_> {
         at_most: Cost,
     ) -> Option<Reachable> {
         let search = self.search;
-        search.work.spend(self.group(position).work_to_judge());
+        search
+            .work
+            .spend(self.group(position).relative_cost_of_skew_check());
         let schedules = ReachableSearch {
             model: search.model,
             group: self.group(position),
-            bounds: search.bounds.of(search.subproblem, position),
+            bounds: search.bounds.of_node_group(search.subproblem, position),
             slot,
             daemon_sets,
             at_most,
@@ -175,12 +177,12 @@ impl BestFirst<'_> {
             found: Reachable::none(),
             counts: Vec::new(),
         };
-        schedules.find(reached)
+        schedules.find_reachable_versions(reached)
     }
 
     /// Tries the hop, then the updates of each DaemonSet. As soon as one of them is as promising as the partial
     /// schedule itself, the others are left for later, and usually never tried.
-    fn expand(&mut self, mut entry: Entry) {
+    fn queue_successors(&mut self, mut entry: Entry) {
         let index = entry.partial;
         let (slot, daemon_sets) = (
             self.partials[index].slot,
@@ -195,7 +197,7 @@ impl BestFirst<'_> {
             match entry.tried.checked_sub(1) {
                 None => self.try_hop(index),
                 Some(daemon_set) => {
-                    for to in self.search.model.possible_updates(
+                    for to in self.search.model.possible_update_minors(
                         &self.subproblem.daemon_sets[daemon_set],
                         daemon_sets[daemon_set],
                         slot,
@@ -209,8 +211,8 @@ impl BestFirst<'_> {
     }
 
     /// By how much the cost of a group may exceed its lower bound.
-    fn allowed_extra_cost(&self, index: usize) -> Cost {
-        let partial = &self.partials[index];
+    fn allowed_extra_cost(&self, partial_index: usize) -> Cost {
+        let partial = &self.partials[partial_index];
         self.query.at_most.map_or(NEVER, |most| {
             most.before_windows
                 .saturating_sub(partial.rank.counts.before_windows)
@@ -295,7 +297,9 @@ impl BestFirst<'_> {
             Some(hop) => {
                 let daemon_sets = self.subproblem.daemon_sets.iter().zip(partial.daemon_sets.iter());
                 daemon_sets
-                    .map(|(daemon_set, version)| Model::daemon_set_after(daemon_set, *version, hop))
+                    .map(|(daemon_set, version)| {
+                        Model::daemon_set_version_after_hop(daemon_set, *version, hop)
+                    })
                     .collect()
             }
             None => Rc::clone(&partial.daemon_sets),

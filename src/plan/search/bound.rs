@@ -104,7 +104,7 @@ impl PackedCounts {
 
     /// The fewest updates in a schedule that costs `before_windows`. If 3 rolls are the least and need 2 updates, a
     /// schedule with 6 rolls may need none, so for any other cost the answer is 0.
-    pub(crate) fn updates_at(self, before_windows: Cost) -> u32 {
+    pub(crate) fn fewest_updates_at_cost(self, before_windows: Cost) -> u32 {
         if self.part_before_windows() == before_windows {
             u32::try_from(self.updates()).unwrap_or(u32::MAX)
         } else {

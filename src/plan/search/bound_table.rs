@@ -2,7 +2,7 @@
 //! from the last slot to the first.
 
 use super::bound::Bound;
-use super::budget::Work;
+use super::budget::StepAllowance;
 use super::model::{Cost, Model};
 use crate::inventory::version::Minor;
 use crate::lists::sort_distinct;
@@ -92,7 +92,12 @@ pub(crate) struct BoundTable {
 }
 
 impl BoundTable {
-    pub(crate) fn at(&self, slot: usize, daemon_set: PlannedVersion, version: GroupVersion) -> Option<Bound> {
+    pub(crate) fn least_cost_from(
+        &self,
+        slot: usize,
+        daemon_set: PlannedVersion,
+        version: GroupVersion,
+    ) -> Option<Bound> {
         let index =
             (slot * self.daemon_sets.len() + self.daemon_sets.index(daemon_set)?) * self.versions.len();
         self.least.get(index + self.versions.index(version)?).copied()
@@ -115,7 +120,7 @@ impl TableMaker<'_> {
         group: &NodeGroup,
         daemon_set: Option<&DaemonSet>,
         kind: Option<&BoundTable>,
-        work: &Work,
+        work: &StepAllowance,
     ) -> Option<BoundTable> {
         let model = self.model;
         // The node of `kind` has a kube-proxy if any class has one. In a pool of five nodes with only two kube-proxies,
@@ -128,7 +133,7 @@ impl TableMaker<'_> {
         let covered = (1..=model.last).find(|&slot| {
             kind.is_some()
                 && self.must_have_moved_by(group, daemon_set, slot)
-                && (is_uniform || self.none_is_apart(slot))
+                && (is_uniform || self.rules_out_kubelet_proxy_skew(slot))
         });
         let slots = covered.unwrap_or(model.last + 1);
         let top = model.newest.max(model.oldest_apiserver(slots - 1));
@@ -151,7 +156,7 @@ impl TableMaker<'_> {
             least: Vec::new(),
         };
         let states = slots * table.daemon_sets.len() * table.versions.len();
-        work.spend(states * group.work_to_judge());
+        work.spend(states * group.relative_cost_of_skew_check());
         if work.is_spent() {
             return None;
         }
@@ -166,26 +171,26 @@ impl TableMaker<'_> {
                 slot,
                 broken: self.violations_in_slot(group, &table, daemon_set.is_some(), slot),
             }
-            .fill(&mut table);
+            .fill_bounds_of_slot(&mut table);
         }
         Some(table)
     }
 
     /// Whether nothing is behind in that slot: a hop that raises the newest apiserver leaves nothing behind, and no
     /// move breaks a rule. On a long path this excludes most versions.
-    fn none_is_behind(&self, group: &NodeGroup, slot: usize) -> bool {
+    fn rules_out_lagging_nodes(&self, group: &NodeGroup, slot: usize) -> bool {
         let before = self.model.hop_before(slot);
         before.is_some_and(Hop::raises_newest) && group.follows == Some(Follows::Nothing)
     }
 
     /// Whether a kubelet and a kube-proxy that the apiservers allow in that slot are never too far apart.
-    fn none_is_apart(&self, slot: usize) -> bool {
+    fn rules_out_kubelet_proxy_skew(&self, slot: usize) -> bool {
         let skew = self.model.skew;
         let minors =
             || (self.model.base.number()..=self.model.oldest_apiserver(slot).number()).map(Minor::new);
         let kubelets = || minors().filter(|&minor| !skew.is_kubelet_behind(slot, minor));
         let mut proxies = minors().filter(|&minor| !skew.is_proxy_behind(slot, minor));
-        proxies.all(|proxy| kubelets().all(|kubelet| !skew.is_apart(proxy, kubelet)))
+        proxies.all(|proxy| kubelets().all(|kubelet| !skew.is_proxy_too_far_from_kubelet(proxy, kubelet)))
     }
 
     /// Whether every class and the DaemonSet must have moved by that slot.
@@ -193,7 +198,7 @@ impl TableMaker<'_> {
         let skew = self.model.skew;
         let mut kubelets = group.classes.iter().filter_map(|class| class.profile.kubelet);
         let span = daemon_set.and_then(|daemon_set| daemon_set.span);
-        self.none_is_behind(group, slot)
+        self.rules_out_lagging_nodes(group, slot)
             && kubelets.all(|kubelet| skew.is_kubelet_behind(slot, kubelet))
             && span.is_none_or(|(_, newest)| skew.is_proxy_behind(slot, newest))
     }
@@ -247,9 +252,9 @@ struct RowFiller<'a> {
 }
 
 impl RowFiller<'_> {
-    fn fill(&self, table: &mut BoundTable) {
+    fn fill_bounds_of_slot(&self, table: &mut BoundTable) {
         let first = self.slot * table.daemon_sets.len() * table.versions.len();
-        let none_is_behind = self.maker.none_is_behind(self.group, self.slot);
+        let rules_out_lagging_nodes = self.maker.rules_out_lagging_nodes(self.group, self.slot);
         let classes = self.group.classes.len();
         for daemon_set in (0..table.daemon_sets.len()).rev() {
             if !self
@@ -264,7 +269,7 @@ impl RowFiller<'_> {
                 if !self
                     .maker
                     .can_run_in_slot(self.version(table, version).minor, self.slot)
-                    || none_is_behind && broken.iter().any(|class| class.has_behind())
+                    || rules_out_lagging_nodes && broken.iter().any(|class| class.has_behind())
                 {
                     continue;
                 }
@@ -311,7 +316,7 @@ impl RowFiller<'_> {
         {
             let size = Cost::from(self.group.node_count());
             return kind
-                .at(slot, daemon_set, version)
+                .least_cost_from(slot, daemon_set, version)
                 .unwrap_or_default()
                 .scaled(size);
         }
@@ -330,9 +335,12 @@ impl RowFiller<'_> {
                 table
                     .daemon_sets
                     .index(Some(to))
-                    .zip(table.at(slot, Some(to), version))
+                    .zip(table.least_cost_from(slot, Some(to), version))
             };
-            for (index, next) in model.possible_updates(of, daemon_set, slot).filter_map(after) {
+            for (index, next) in model
+                .possible_update_minors(of, daemon_set, slot)
+                .filter_map(after)
+            {
                 if !next.is_never() && self.is_change_legal(table, here, (index, version_index)) {
                     least = least.lower_of(next.with_update());
                 }
@@ -344,10 +352,12 @@ impl RowFiller<'_> {
                     to,
                     moved,
                     table.versions.index(version.rolled_to(to))?,
-                    table.at(slot, daemon_set, version.rolled_to(to))?,
+                    table.least_cost_from(slot, daemon_set, version.rolled_to(to))?,
                 ))
             };
-            for (to, moved, index, next) in model.possible_rolls(self.group, version, slot).filter_map(after)
+            for (to, moved, index, next) in model
+                .roll_targets_with_node_counts(self.group, version, slot)
+                .filter_map(after)
             {
                 if !next.is_never() && self.is_change_legal(table, here, (daemon_set_index, index)) {
                     let cost = model.roll_cost(self.group, slot, (version, daemon_sets), to, moved);
@@ -377,13 +387,13 @@ impl RowFiller<'_> {
         };
         let after = self
             .daemon_set
-            .map(|of| Model::daemon_set_after(of, daemon_set, hop));
+            .map(|of| Model::daemon_set_version_after_hop(of, daemon_set, hop));
         let Some(moved) =
             model.version_after_hop(self.group, version, (daemon_sets, after.as_slice()), self.slot)
         else {
             return Bound::NEVER;
         };
-        let at = |table: &BoundTable| table.at(self.slot + 1, after.flatten(), moved);
+        let at = |table: &BoundTable| table.least_cost_from(self.slot + 1, after.flatten(), moved);
         let next = at(table).or_else(|| Some(at(self.kind?)?.scaled(Cost::from(self.group.node_count()))));
         left + next.unwrap_or_default()
     }

@@ -13,9 +13,9 @@ const TABLE_STEPS: u64 = 4_000_000;
 
 /// The number of steps that a search may still take.
 #[derive(Debug)]
-pub(crate) struct Work(Cell<u64>);
+pub(crate) struct StepAllowance(Cell<u64>);
 
-impl Work {
+impl StepAllowance {
     pub(crate) const fn new(steps: u64) -> Self {
         Self(Cell::new(steps))
     }
@@ -46,11 +46,11 @@ impl Work {
 #[derive(Debug)]
 pub(crate) struct Budget {
     /// The work for finding the cheapest plan.
-    pub least: Work,
+    pub least: StepAllowance,
     /// The work for finding any plan, if the cheapest is not found.
-    pub any: Work,
+    pub any: StepAllowance,
     /// The work for the tables of lower bounds.
-    pub tables: Work,
+    pub tables: StepAllowance,
     /// The most updates in a plan. Each is a step with its own commands.
     pub updates: u32,
     /// How many sets of windows are tried if few windows and few updates are conflicting goals.
@@ -60,9 +60,9 @@ pub(crate) struct Budget {
 impl Default for Budget {
     fn default() -> Self {
         Self {
-            least: Work::new(CHEAPEST_SEARCH_STEPS),
-            any: Work::new(FALLBACK_SEARCH_STEPS),
-            tables: Work::new(TABLE_STEPS),
+            least: StepAllowance::new(CHEAPEST_SEARCH_STEPS),
+            any: StepAllowance::new(FALLBACK_SEARCH_STEPS),
+            tables: StepAllowance::new(TABLE_STEPS),
             updates: 20_000,
             window_sets: 300,
         }

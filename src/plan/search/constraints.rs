@@ -5,7 +5,7 @@
 //! best of all, because it is the best of those that meet only some of the necessary conditions.
 
 use super::bound_table::SlotSet;
-use super::budget::Work;
+use super::budget::StepAllowance;
 
 /// A condition that every choice of slots must meet, by either of its two fields.
 #[derive(Clone, Copy, Debug)]
@@ -33,7 +33,7 @@ impl SlotChoice {
 /// The limit for the number of constraints, and for the partial choices that satisfy some of them.
 const MAX_CONSTRAINTS: usize = 120;
 const MAX_PARTIAL_CHOICES: usize = 1_000;
-/// The limit for the partial sets of windows that [`window_sets`] examines.
+/// The limit for the partial sets of windows that [`window_sets_and_whether_complete`] examines.
 const MOST_SETS: usize = 1_000_000;
 
 /// The slots that satisfy all constraints: the fewest windows, then the fewest slots with updates only, then the latest
@@ -42,7 +42,7 @@ pub(crate) fn fewest_slots(
     constraints: &[Constraint],
     slots: usize,
     fixed: Option<SlotSet>,
-    work: &Work,
+    work: &StepAllowance,
 ) -> Option<SlotChoice> {
     let constraints = without_redundant(constraints);
     let constraints = constraints.as_slice();
@@ -161,7 +161,7 @@ pub(crate) fn without_redundant(constraints: &[Constraint]) -> Vec<Constraint> {
 
 /// The sets of `windows` windows that satisfy the constraints, latest first, up to a limit; and whether the list is
 /// complete.
-pub(crate) fn window_sets(
+pub(crate) fn window_sets_and_whether_complete(
     constraints: &[Constraint],
     slots: usize,
     windows: u32,
@@ -229,16 +229,16 @@ pub(crate) fn learn_constraint(
 
 /// Adds slots from the beginning, then from the end, for as long as the subproblem still `fails` with them. The fewer
 /// slots are left, the stronger is the constraint.
-fn widen_while_failing(slots: SlotSet, number: usize, fails: impl Fn(SlotSet) -> bool) -> SlotSet {
+fn widen_while_failing(slots: SlotSet, slot_count: usize, fails: impl Fn(SlotSet) -> bool) -> SlotSet {
     let first = |count: usize| slots | ((1 << count) - 1);
-    let with_first = first(highest_failing(number, |count| fails(first(count))));
-    let last = |count: usize| with_first | (((1 << count) - 1) << (number - count));
-    last(highest_failing(number, |count| fails(last(count))))
+    let with_first = first(highest_failing(slot_count, |count| fails(first(count))));
+    let last = |count: usize| with_first | (((1 << count) - 1) << (slot_count - count));
+    last(highest_failing(slot_count, |count| fails(last(count))))
 }
 
-/// The highest value up to `number` for which `fails` is true, by binary search. `fails` must be true for 0.
-fn highest_failing(number: usize, fails: impl Fn(usize) -> bool) -> usize {
-    let (mut low, mut high) = (0, number);
+/// The highest value up to `upper_limit` for which `fails` is true, by binary search. `fails` must be true for 0.
+fn highest_failing(upper_limit: usize, fails: impl Fn(usize) -> bool) -> usize {
+    let (mut low, mut high) = (0, upper_limit);
     while low < high {
         let middle = usize::midpoint(low, high + 1);
         if fails(middle) {

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use super::bound::Bound;
 use super::bound_table::{BoundTable, SlotSet, TableMaker};
-use super::budget::Work;
+use super::budget::StepAllowance;
 use super::model::{Cost, Model};
 use crate::inventory::Workload;
 use crate::inventory::version::Minor;
@@ -57,9 +57,15 @@ pub(crate) struct GroupBound {
 
 impl GroupBound {
     /// The least cost from a slot and these versions on.
-    pub(crate) fn at(&self, slot: usize, daemon_set: PlannedVersion, version: GroupVersion) -> Bound {
-        let of =
-            |(table, size): &(Rc<BoundTable>, Cost)| Some(table.at(slot, daemon_set, version)?.scaled(*size));
+    pub(crate) fn least_cost_from(
+        &self,
+        slot: usize,
+        daemon_set: PlannedVersion,
+        version: GroupVersion,
+    ) -> Bound {
+        let of = |(table, size): &(Rc<BoundTable>, Cost)| {
+            Some(table.least_cost_from(slot, daemon_set, version)?.scaled(*size))
+        };
         let own = self.own.as_ref().and_then(of);
         own.or_else(|| self.kind.as_ref().and_then(of))
             .unwrap_or_default()
@@ -95,7 +101,7 @@ impl LowerBounds {
     }
 
     /// The bounds of a group: one for each of its DaemonSets in their order, or a single one if it has none.
-    pub(crate) fn of(&self, subproblem: usize, group: usize) -> &[GroupBound] {
+    pub(crate) fn of_node_group(&self, subproblem: usize, group: usize) -> &[GroupBound] {
         &self.subproblems[subproblem][group]
     }
 
@@ -109,7 +115,7 @@ impl LowerBounds {
 /// Makes each table once.
 struct Tables<'a> {
     maker: TableMaker<'a>,
-    work: &'a Work,
+    work: &'a StepAllowance,
     kinds: HashMap<GroupKind, Rc<BoundTable>>,
     own: HashMap<(NodeGroup, Option<DaemonSetShape>), Rc<BoundTable>>,
 }

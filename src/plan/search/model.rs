@@ -111,12 +111,12 @@ impl Scale {
         usize::try_from(before_windows & mask).unwrap_or(usize::MAX)
     }
 
-    const fn cost_of_broken_rules(self, number: u64) -> Cost {
-        (number as Cost) << self.broken
+    const fn cost_of_broken_rules(self, rule_count: u64) -> Cost {
+        (rule_count as Cost) << self.broken
     }
 
-    const fn cost_of_unfinished(self, number: u64) -> Cost {
-        (number as Cost) << self.unfinished
+    const fn cost_of_unfinished(self, unfinished_count: u64) -> Cost {
+        (unfinished_count as Cost) << self.unfinished
     }
 }
 
@@ -146,7 +146,7 @@ impl Model<'_> {
     }
 
     /// The minor that the static kube-proxies of a class have been given. A roll to 1.32 passes over a node at 1.33.
-    fn statics_moved_to(class: &NodeClass, version: GroupVersion) -> PlannedVersion {
+    fn static_proxy_minor_after_moves(class: &NodeClass, version: GroupVersion) -> PlannedVersion {
         version
             .minor_of_class(class)
             .filter(|&version| class.profile.kubelet.is_some_and(|kubelet| kubelet <= version))
@@ -158,7 +158,7 @@ impl Model<'_> {
         version: GroupVersion,
         daemon_sets: &'m [PlannedVersion],
     ) -> impl Iterator<Item = Minor> + 'm {
-        let moved = Self::statics_moved_to(class, version);
+        let moved = Self::static_proxy_minor_after_moves(class, version);
         let statics = class
             .profile
             .statics
@@ -178,7 +178,7 @@ impl Model<'_> {
     ) -> Violations {
         let kubelet = Self::kubelet_minor(class, version);
         self.skew
-            .judge(kubelet, Self::proxy_minors(class, version, daemon_sets), moment)
+            .broken_rules_of_node(kubelet, Self::proxy_minors(class, version, daemon_sets), moment)
     }
 
     /// Whether a change in a slot breaks no new rule.
@@ -196,7 +196,7 @@ impl Model<'_> {
     }
 
     /// The minors to which a group may be rolled from `version`, lowest first, each with the number of nodes that move.
-    pub(crate) fn possible_rolls(
+    pub(crate) fn roll_targets_with_node_counts(
         &self,
         group: &NodeGroup,
         version: GroupVersion,
@@ -230,7 +230,7 @@ impl Model<'_> {
 
     /// Whether a class moves if its group is rolled from `version` to `to`.
     pub(crate) fn is_moved_by_roll(class: &NodeClass, version: GroupVersion, to: Minor) -> bool {
-        let moved = Self::statics_moved_to(class, version);
+        let moved = Self::static_proxy_minor_after_moves(class, version);
         let mut statics = class.profile.statics.iter().map(|&minor| moved.unwrap_or(minor));
         Self::kubelet_minor(class, version)
             .is_some_and(|kubelet| kubelet < to || kubelet == to && statics.any(|minor| minor != to))
@@ -243,12 +243,12 @@ impl Model<'_> {
         slot: usize,
         from: (GroupVersion, &[PlannedVersion]),
         to: Minor,
-        moved: u64,
+        moved_nodes: u64,
     ) -> Cost {
-        let moved = Cost::from(moved);
+        let moved_nodes = Cost::from(moved_nodes);
         let early = Cost::from(u64::try_from(self.last - slot).unwrap_or(u64::MAX));
         let low = Cost::from(to.distance(self.oldest_apiserver(slot)));
-        let mut cost = moved * (low + (early << self.scale.early) + (1 << self.scale.rolls));
+        let mut cost = moved_nodes * (low + (early << self.scale.early) + (1 << self.scale.rolls));
         let is_needed = |class: &NodeClass| self.is_roll_needed_now(class, slot, from);
         let mut movers = group
             .classes
@@ -257,7 +257,7 @@ impl Model<'_> {
         if self.finishes_running_upgrade_first(slot)
             || self.settings.keep_rollback && !group.is_partial && !movers.any(is_needed)
         {
-            cost += moved << self.scale.needless;
+            cost += moved_nodes << self.scale.needless;
         }
         cost
     }
@@ -285,22 +285,26 @@ impl Model<'_> {
         if !hop.raises_newest() {
             return false;
         }
-        let half = self.hops.mid_hop_moment(slot);
+        let half = self.hops.moment_index_of_mid_hop(slot);
         let kubelet = Self::kubelet_minor(class, version);
         let statics = Self::proxy_minors(class, version, daemon_sets).take(class.profile.statics.len());
-        self.skew.judge(kubelet, statics, half).has_behind()
+        self.skew
+            .broken_rules_of_node(kubelet, statics, half)
+            .has_behind()
             || class.profile.pods.iter().any(|&(daemon_set, minor)| {
                 let own = daemon_sets[daemon_set].unwrap_or(minor);
                 let lo = self.oldest_apiserver(slot);
                 let mut above = (own.number() + 1..=lo.number()).map(Minor::new);
-                let is_near = |to: Minor| kubelet.is_none_or(|kubelet| !self.skew.is_apart(to, kubelet));
+                let is_near = |to: Minor| {
+                    kubelet.is_none_or(|kubelet| !self.skew.is_proxy_too_far_from_kubelet(to, kubelet))
+                };
                 self.skew.is_proxy_behind(half, own)
                     && !above.any(|to| !self.skew.is_proxy_behind(half, to) && is_near(to))
             })
     }
 
     /// The minors to which a DaemonSet may be updated from `version`, lowest first.
-    pub(crate) fn possible_updates(
+    pub(crate) fn possible_update_minors(
         &self,
         daemon_set: &DaemonSet,
         version: PlannedVersion,
@@ -329,7 +333,7 @@ impl Model<'_> {
     }
 
     /// The version of a DaemonSet after the hop.
-    pub(crate) fn daemon_set_after(
+    pub(crate) fn daemon_set_version_after_hop(
         daemon_set: &DaemonSet,
         version: PlannedVersion,
         hop: &Hop,
@@ -359,7 +363,9 @@ impl Model<'_> {
                 let kubelet = Self::kubelet_minor(class, version).filter(|_| !is_bound);
                 let exempt = if is_bound { class.profile.statics.len() } else { 0 };
                 let proxies = Self::proxy_minors(class, version, before).skip(exempt);
-                let half = self.skew.judge(kubelet, proxies, self.hops.mid_hop_moment(slot));
+                let half =
+                    self.skew
+                        .broken_rules_of_node(kubelet, proxies, self.hops.moment_index_of_mid_hop(slot));
                 if half.has_behind()
                     || self.is_pair_pushed_further_apart(class, (version, before), (moved, after))
                 {
@@ -395,7 +401,9 @@ impl Model<'_> {
     ) -> impl Iterator<Item = bool> + 'm {
         let kubelet = Self::kubelet_minor(class, version);
         let proxies = Self::proxy_minors(class, version, daemon_sets);
-        proxies.map(move |proxy| kubelet.is_some_and(|kubelet| self.skew.is_apart(proxy, kubelet)))
+        proxies.map(move |proxy| {
+            kubelet.is_some_and(|kubelet| self.skew.is_proxy_too_far_from_kubelet(proxy, kubelet))
+        })
     }
 
     /// Whether the distance of a pair that is too far apart increases.
@@ -412,7 +420,7 @@ impl Model<'_> {
             return false;
         };
         let proxies = Self::proxy_minors(class, from.0, from.1).zip(Self::proxy_minors(class, to.0, to.1));
-        let mut apart = proxies.filter(|&(proxy, _)| self.skew.is_apart(proxy, kubelet));
+        let mut apart = proxies.filter(|&(proxy, _)| self.skew.is_proxy_too_far_from_kubelet(proxy, kubelet));
         apart.any(|(proxy, after)| after.distance(moved) > proxy.distance(kubelet))
     }
 

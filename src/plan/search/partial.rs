@@ -110,13 +110,17 @@ impl Rank {
 }
 
 /// The moves that lead to a partial schedule, by slot.
-pub(crate) fn moves_leading_to(partials: &[PartialSchedule], end: usize, last: usize) -> Vec<Vec<Move>> {
+pub(crate) fn moves_leading_to(
+    partials: &[PartialSchedule],
+    end_index: usize,
+    last_slot: usize,
+) -> Vec<Vec<Move>> {
     let parent =
         |&index: &usize| (!matches!(partials[index].event, Event::Start)).then_some(partials[index].parent);
-    let mut chain: Vec<usize> = std::iter::successors(Some(end), parent).collect();
+    let mut chain: Vec<usize> = std::iter::successors(Some(end_index), parent).collect();
     chain.reverse();
     let rolls = rolls_in_chain(partials, &chain);
-    let mut moves: Vec<Vec<Move>> = vec![Vec::new(); last + 1];
+    let mut moves: Vec<Vec<Move>> = vec![Vec::new(); last_slot + 1];
     for (index, rolls) in chain.into_iter().zip(rolls) {
         let partial = &partials[index];
         let Some(moves) = moves.get_mut(partial.slot) else {
@@ -150,11 +154,13 @@ fn rolls_in_chain(partials: &[PartialSchedule], chain: &[usize]) -> Vec<Vec<Move
         // If an update did not affect a group, its schedules are those of the previous partial schedule.
         let is_new = |&at: &usize| at == 0 || !Rc::ptr_eq(of(at), of(at - 1));
         for at in (0..chain.len()).rev().filter(is_new) {
-            while let Some(roll) = of(at).at(version).filter(|schedule| schedule.is_roll) {
+            while let Some(roll) = of(at).way_to_version(version).filter(|schedule| schedule.is_roll) {
                 rolls[at].extend(version.minor.map(|to| Move::Roll { group: position, to }));
                 version = roll.from;
             }
-            version = of(at).at(version).map_or(version, |schedule| schedule.from);
+            version = of(at)
+                .way_to_version(version)
+                .map_or(version, |schedule| schedule.from);
         }
     }
     for rolls in &mut rolls {

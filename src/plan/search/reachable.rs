@@ -33,7 +33,7 @@ impl Reachable {
         }
     }
 
-    pub(crate) fn at(&self, version: GroupVersion) -> Option<&Reached> {
+    pub(crate) fn way_to_version(&self, version: GroupVersion) -> Option<&Reached> {
         let at = self
             .reached
             .binary_search_by_key(&version, |schedule| schedule.version)
@@ -44,7 +44,7 @@ impl Reachable {
     /// Whether this set reaches every version of `other` at the same or a lower cost.
     pub(crate) fn is_nowhere_costlier_than(&self, other: &Self) -> bool {
         other.reached.iter().all(|schedule| {
-            self.at(schedule.version)
+            self.way_to_version(schedule.version)
                 .is_some_and(|own| own.cost <= schedule.cost)
         })
     }
@@ -71,7 +71,10 @@ pub(crate) struct ReachableSearch<'a> {
 impl ReachableSearch<'_> {
     /// Finds the versions that the group can have: those in `reached`, and those that rolls lead to from there. `None` if
     /// none leads to the end.
-    pub(crate) fn find(mut self, reached: impl Iterator<Item = Reached>) -> Option<Reachable> {
+    pub(crate) fn find_reachable_versions(
+        mut self,
+        reached: impl Iterator<Item = Reached>,
+    ) -> Option<Reachable> {
         self.counts = vec![PackedCounts::NEVER; self.group.daemon_sets.len()];
         for reached in reached {
             self.add_if_cheapest(reached, || true);
@@ -96,7 +99,7 @@ impl ReachableSearch<'_> {
                 .daemon_sets
                 .get(position)
                 .and_then(|&daemon_set| self.daemon_sets[daemon_set]);
-            let rest = bound.at(self.slot, daemon_set, version);
+            let rest = bound.least_cost_from(self.slot, daemon_set, version);
             least = least.max(rest.cost());
             if let Some(known) = self.counts.get_mut(position) {
                 *known = (*known).min((before + rest).counts());
@@ -132,7 +135,7 @@ impl ReachableSearch<'_> {
         let (group, slot, daemon_sets) = (self.group, self.slot, self.daemon_sets);
         let mut next = 0;
         while let Some(&schedule) = self.found.reached.get(next) {
-            for (to, moved) in model.possible_rolls(group, schedule.version, slot) {
+            for (to, moved) in model.roll_targets_with_node_counts(group, schedule.version, slot) {
                 let version = schedule.version.rolled_to(to);
                 let mut cost = model.roll_cost(group, slot, (schedule.version, daemon_sets), to, moved);
                 if !self.compares_tie_breaks {
@@ -163,10 +166,13 @@ impl ReachableSearch<'_> {
         }
         let before = self.model.scale.part_before_windows(self.found.least);
         let is_end = self.slot > self.model.last;
-        let updates = self
-            .counts
-            .into_iter()
-            .map(|counts| if is_end { 0 } else { counts.updates_at(before) });
+        let updates = self.counts.into_iter().map(|counts| {
+            if is_end {
+                0
+            } else {
+                counts.fewest_updates_at_cost(before)
+            }
+        });
         Some(Reachable {
             updates: updates.collect(),
             ..self.found

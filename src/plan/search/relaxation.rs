@@ -2,7 +2,7 @@
 //! are needed by the whole subproblem too.
 
 use super::bound_table::SlotSet;
-use super::budget::Work;
+use super::budget::StepAllowance;
 use super::lower_bounds::GroupBound;
 use super::model::{Cost, Counts, Model};
 use crate::plan::problem::group_version::GroupVersion;
@@ -15,7 +15,7 @@ pub(crate) struct Relaxation<'a> {
     group: NodeGroup,
     daemon_set: Option<&'a DaemonSet>,
     bound: &'a GroupBound,
-    work: &'a Work,
+    work: &'a StepAllowance,
 }
 
 /// The first and the last slot in which the first roll can be made, then the second roll, and so on; likewise for
@@ -43,7 +43,7 @@ impl<'a> Relaxation<'a> {
         group: &'a NodeGroup,
         position: usize,
         bound: &'a GroupBound,
-        work: &'a Work,
+        work: &'a StepAllowance,
     ) -> Self {
         work.spend(group.classes.len());
         let daemon_set = group.daemon_sets.get(position);
@@ -77,7 +77,8 @@ impl<'a> Relaxation<'a> {
         for slot in 0..=self.model.last {
             let mut next = 0;
             while let Some(&state) = states.get(next) {
-                self.work.spend(self.group.work_to_judge() + states.len() / 16);
+                self.work
+                    .spend(self.group.relative_cost_of_skew_check() + states.len() / 16);
                 if self.work.is_spent() {
                     return Some(SlotRanges::default());
                 }
@@ -90,8 +91,8 @@ impl<'a> Relaxation<'a> {
                 next += 1;
             }
             for state in &states {
-                seen.record_count(self.rolls_per_node(state), slot, |seen| &mut seen.rolls);
-                seen.record_count(state.updates, slot, |seen| &mut seen.updates);
+                seen.record_slot_of_nth_move(self.rolls_per_node(state), slot, |seen| &mut seen.rolls);
+                seen.record_slot_of_nth_move(state.updates, slot, |seen| &mut seen.updates);
             }
             let Some(hop) = self.model.hop(slot) else { break };
             let mut after = Vec::new();
@@ -149,7 +150,7 @@ impl<'a> Relaxation<'a> {
         mut state: RelaxedState,
         at_most: Counts,
     ) -> bool {
-        let rest = self.bound.at(slot, state.daemon_set, state.version);
+        let rest = self.bound.least_cost_from(slot, state.daemon_set, state.version);
         if rest.is_never() {
             return false;
         }
@@ -161,7 +162,9 @@ impl<'a> Relaxation<'a> {
         if at_most.updates == u32::MAX {
             state.updates = 0;
         } else if before == at_most.before_windows {
-            let needed = rest.counts().updates_at(scale.part_before_windows(rest.cost()));
+            let needed = rest
+                .counts()
+                .fewest_updates_at_cost(scale.part_before_windows(rest.cost()));
             if state.updates + needed > at_most.updates {
                 return false;
             }
@@ -187,7 +190,10 @@ impl<'a> Relaxation<'a> {
     ) {
         let Some(daemon_set) = self.daemon_set else { return };
         let before = self.daemon_set_versions(state.daemon_set);
-        for to in self.model.possible_updates(daemon_set, state.daemon_set, slot) {
+        for to in self
+            .model
+            .possible_update_minors(daemon_set, state.daemon_set, slot)
+        {
             let after = [Some(to)];
             let updated = RelaxedState {
                 daemon_set: Some(to),
@@ -213,7 +219,10 @@ impl<'a> Relaxation<'a> {
         at_most: Counts,
     ) {
         let daemon_sets = self.daemon_set_versions(state.daemon_set);
-        for (to, moved) in self.model.possible_rolls(&self.group, state.version, slot) {
+        for (to, moved) in self
+            .model
+            .roll_targets_with_node_counts(&self.group, state.version, slot)
+        {
             let version = state.version.rolled_to(to);
             let from = (state.version, daemon_sets.as_slice());
             let cost = self.model.roll_cost(&self.group, slot, from, to, moved);
@@ -233,7 +242,7 @@ impl<'a> Relaxation<'a> {
     }
 
     fn is_within_cost(&self, slot: usize, state: &RelaxedState, at_most: Counts) -> bool {
-        let rest = self.bound.at(slot, state.daemon_set, state.version);
+        let rest = self.bound.least_cost_from(slot, state.daemon_set, state.version);
         !rest.is_never()
             && self.model.scale.part_before_windows(state.cost + rest.cost()) <= at_most.before_windows
     }
@@ -248,7 +257,7 @@ impl<'a> Relaxation<'a> {
         let before = self.daemon_set_versions(state.daemon_set);
         let daemon_set = self
             .daemon_set
-            .and_then(|daemon_set| Model::daemon_set_after(daemon_set, state.daemon_set, hop));
+            .and_then(|daemon_set| Model::daemon_set_version_after_hop(daemon_set, state.daemon_set, hop));
         let daemon_sets = self.daemon_set_versions(daemon_set);
         let Some(version) =
             self.model
@@ -277,14 +286,14 @@ struct Occurrences {
 }
 
 impl Occurrences {
-    fn record_count(
+    fn record_slot_of_nth_move(
         &mut self,
         number: u32,
         slot: usize,
-        of: impl Fn(&mut Self) -> &mut Vec<Option<(usize, usize)>>,
+        slot_ranges_of: impl Fn(&mut Self) -> &mut Vec<Option<(usize, usize)>>,
     ) {
         let number = usize::try_from(number).unwrap_or_default();
-        let seen = of(self);
+        let seen = slot_ranges_of(self);
         if seen.len() <= number {
             seen.resize(number + 1, None);
         }

@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use super::best_first::{Objective, Outcome, Query, Search};
 use super::bound::Bound;
 use super::bound_table::SlotSet;
-use super::budget::{STEPS_PER_SEARCH, Work};
+use super::budget::{STEPS_PER_SEARCH, StepAllowance};
 use super::constraints::SlotChoice;
 use super::lower_bounds::LowerBounds;
 use super::model::{Cost, Counts, Model, Move, NEVER, Schedule};
@@ -96,10 +96,15 @@ impl<'a> Solver<'a> {
     pub(crate) fn cheapest_of_each_subproblem(&self) -> Result<Vec<Cheapest>, DeadEnd> {
         // Half of the work is kept for a shorter plan.
         let any = &self.model.budget.any;
-        any.run_with_at_most(any.steps_left() / 2, |any| self.cheapest_of_each_with_work(any))
+        any.run_with_at_most(any.steps_left() / 2, |any| {
+            self.cheapest_of_each_within_allowance(any)
+        })
     }
 
-    fn cheapest_of_each_with_work(&self, any: &Work) -> Result<Vec<Cheapest>, DeadEnd> {
+    fn cheapest_of_each_within_allowance(
+        &self,
+        fallback_allowance: &StepAllowance,
+    ) -> Result<Vec<Cheapest>, DeadEnd> {
         let mut updates = 0;
         let mut known: HashMap<_, usize> = HashMap::new();
         let mut subproblems: Vec<Cheapest> = Vec::new();
@@ -119,7 +124,7 @@ impl<'a> Solver<'a> {
                     ..subproblems[same_as]
                 }
             } else {
-                self.cheapest_of_subproblem(index, lowest, any)?
+                self.cheapest_of_subproblem(index, lowest, fallback_allowance)?
             });
             updates += subproblems[index].counts.updates;
             if updates > self.model.budget.updates && self.model.last > 0 {
@@ -136,7 +141,7 @@ impl<'a> Solver<'a> {
         &self,
         subproblem: usize,
         lowest: Counts,
-        any: &Work,
+        fallback_allowance: &StepAllowance,
     ) -> Result<Cheapest, DeadEnd> {
         let query = |at_most: Option<Counts>, objective: Objective| Query {
             rolls_in: self.all,
@@ -153,18 +158,23 @@ impl<'a> Solver<'a> {
         let is_approximate = matches!(outcome, Outcome::Stopped);
         if is_approximate {
             self.is_proved.set(false);
-            outcome = self.search_with(any, &self.bounds, subproblem, &query(None, Objective::Any));
+            outcome = self.search_within_allowance(
+                fallback_allowance,
+                &self.bounds,
+                subproblem,
+                &query(None, Objective::Any),
+            );
         }
         // Before the first hop there is no shorter plan to fall back to, so the subproblem stays as it is.
         if matches!(outcome, Outcome::Stopped) && self.model.last == 0 {
-            let (model, bounds, work) = (self.model, &self.bounds, &Work::new(u64::MAX));
+            let (model, bounds, work) = (self.model, &self.bounds, &StepAllowance::new(u64::MAX));
             outcome = Search {
                 model,
                 bounds,
                 subproblem,
                 work,
             }
-            .run(&Query {
+            .find_cheapest_schedule(&Query {
                 rolls_in: 0,
                 updates_in: 0,
                 ..query(None, Objective::Any)
@@ -181,7 +191,7 @@ impl<'a> Solver<'a> {
                 counts: schedule.counts,
                 same_as: subproblem,
                 is_approximate,
-                has_moves: self.store_schedule(subproblem, schedule),
+                has_moves: self.store_schedule_and_tell_if_it_moves(subproblem, schedule),
             }),
             Outcome::Infeasible => stuck(true),
             Outcome::Stopped => stuck(false),
@@ -189,10 +199,16 @@ impl<'a> Solver<'a> {
     }
 
     pub(crate) fn search(&self, bounds: &LowerBounds, subproblem: usize, query: &Query) -> Outcome {
-        self.search_with(&self.model.budget.least, bounds, subproblem, query)
+        self.search_within_allowance(&self.model.budget.least, bounds, subproblem, query)
     }
 
-    fn search_with(&self, work: &Work, bounds: &LowerBounds, subproblem: usize, query: &Query) -> Outcome {
+    fn search_within_allowance(
+        &self,
+        work: &StepAllowance,
+        bounds: &LowerBounds,
+        subproblem: usize,
+        query: &Query,
+    ) -> Outcome {
         let model = self.model;
         work.run_with_at_most(STEPS_PER_SEARCH, |work| {
             Search {
@@ -201,13 +217,13 @@ impl<'a> Solver<'a> {
                 subproblem,
                 work,
             }
-            .run(query)
+            .find_cheapest_schedule(query)
         })
     }
 
     /// Stores a schedule; returns whether it moves anything.
-    pub(crate) fn store_schedule(&self, subproblem: usize, schedule: Schedule) -> bool {
-        let (rolls_in, updates_in) = slots_with_moves(&schedule);
+    pub(crate) fn store_schedule_and_tell_if_it_moves(&self, subproblem: usize, schedule: Schedule) -> bool {
+        let (rolls_in, updates_in) = roll_and_update_slots(&schedule);
         self.found.borrow_mut()[subproblem].push(Found {
             rolls_in,
             updates_in,
@@ -217,7 +233,7 @@ impl<'a> Solver<'a> {
     }
 
     /// The slots of the rolls and of the updates in the cheapest schedule of a subproblem.
-    pub(crate) fn slots_of_cheapest(&self, subproblem: usize) -> (SlotSet, SlotSet) {
+    pub(crate) fn roll_and_update_slots_of_cheapest(&self, subproblem: usize) -> (SlotSet, SlotSet) {
         let found = self.found.borrow();
         found[subproblem]
             .first()
@@ -241,7 +257,7 @@ impl<'a> Solver<'a> {
         match self.search(&self.bounds, subproblem, &query) {
             Outcome::Found(schedule) => {
                 let counts = schedule.counts;
-                self.store_schedule(subproblem, schedule);
+                self.store_schedule_and_tell_if_it_moves(subproblem, schedule);
                 Some(Ok(counts))
             }
             Outcome::Infeasible => Some(Err(Infeasible)),
@@ -271,10 +287,10 @@ impl<'a> Solver<'a> {
 
     /// The lower bounds of each group of a subproblem, and of the subproblem.
     pub(crate) fn lower_bound(&self, subproblem: usize) -> LowerBound {
-        self.lower_bound_by(&self.bounds, subproblem)
+        self.lower_bound_from_tables(&self.bounds, subproblem)
     }
 
-    pub(crate) fn lower_bound_by(&self, bounds: &LowerBounds, subproblem: usize) -> LowerBound {
+    pub(crate) fn lower_bound_from_tables(&self, bounds: &LowerBounds, subproblem: usize) -> LowerBound {
         let of = self.subproblem(subproblem);
         let scale = self.model.scale;
         let start: Vec<PlannedVersion> = of.daemon_sets.iter().map(DaemonSet::version_today).collect();
@@ -282,17 +298,18 @@ impl<'a> Solver<'a> {
         let mut groups = Vec::with_capacity(of.groups.len());
         let mut sum: Cost = 0;
         for (index, group) in of.groups.iter().enumerate() {
-            let of_daemon_sets = bounds
-                .of(subproblem, index)
-                .iter()
-                .enumerate()
-                .map(|(position, bound)| {
-                    let daemon_set = group
-                        .daemon_sets
-                        .get(position)
-                        .and_then(|&daemon_set| start[daemon_set]);
-                    bound.at(0, daemon_set, group.version_today())
-                });
+            let of_daemon_sets =
+                bounds
+                    .of_node_group(subproblem, index)
+                    .iter()
+                    .enumerate()
+                    .map(|(position, bound)| {
+                        let daemon_set = group
+                            .daemon_sets
+                            .get(position)
+                            .and_then(|&daemon_set| start[daemon_set]);
+                        bound.least_cost_from(0, daemon_set, group.version_today())
+                    });
             let of_daemon_sets: Vec<Bound> = of_daemon_sets.collect();
             let least = of_daemon_sets
                 .iter()
@@ -306,7 +323,7 @@ impl<'a> Solver<'a> {
             for (&daemon_set, bound) in group.daemon_sets.iter().zip(of_daemon_sets) {
                 daemon_sets[daemon_set] = bound
                     .counts()
-                    .updates_at(before_windows)
+                    .fewest_updates_at_cost(before_windows)
                     .max(daemon_sets[daemon_set]);
             }
         }
@@ -366,7 +383,7 @@ impl<'a> Solver<'a> {
 pub(crate) struct Infeasible;
 
 /// The slots in which nodes are rolled, and those in which DaemonSets are updated.
-fn slots_with_moves(schedule: &Schedule) -> (SlotSet, SlotSet) {
+fn roll_and_update_slots(schedule: &Schedule) -> (SlotSet, SlotSet) {
     let in_slots = |is_such: fn(&Move) -> bool| {
         let slots = (0..)
             .zip(&schedule.moves)

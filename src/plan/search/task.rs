@@ -85,7 +85,7 @@ impl<'a> Task<'a> {
 
     /// The numbers of windows and of node rolls in the cheapest schedule to the target; `None` if it is not reached, or
     /// if they are not proved to be the least.
-    pub(crate) fn windows_and_rolls(&self) -> Option<(usize, usize)> {
+    pub(crate) fn count_windows_and_node_rolls(&self) -> Option<(usize, usize)> {
         let model = self.model(self.hops.slots.len() - 1);
         let solver = Solver::new(&model);
         let subproblems = solver.cheapest_of_each_subproblem().ok()?;
@@ -108,7 +108,7 @@ impl<'a> Task<'a> {
 fn cheapest_solution(solver: &Solver<'_>) -> Result<Solution, DeadEnd> {
     let subproblems = solver.cheapest_of_each_subproblem()?;
     let chooser = WindowChooser::new(solver, &subproblems);
-    let (chosen, targets) = chooser.choose();
+    let (chosen, targets) = chooser.choose_slots_and_subproblem_costs();
     let chosen = windows::with_latest_updates(&chooser, chosen, &targets);
     let bounds = LowerBounds::new(solver.model, chosen.windows, chosen.updates_in());
     let mut schedules: Vec<Schedule> = Vec::with_capacity(subproblems.len());
@@ -117,7 +117,10 @@ fn cheapest_solution(solver: &Solver<'_>) -> Result<Solution, DeadEnd> {
         // A pool of 3 nodes and one of 30 with the same versions can share a schedule only if it is the best for each
         // of their groups. A compromise between groups depends on their sizes.
         let shared = schedules.get(subproblem.same_as).filter(|schedule| {
-            schedule.after_updates == solver.lower_bound_by(&bounds, subproblem.same_as).after_updates
+            schedule.after_updates
+                == solver
+                    .lower_bound_from_tables(&bounds, subproblem.same_as)
+                    .after_updates
         });
         let stored = || solver.stored_schedule(subproblem.same_as, chosen, targets[subproblem.same_as]);
         schedules.push(match shared {

@@ -1,6 +1,6 @@
 //! Tests of the limits on work: wherever a search is stopped, the plan is legal and claims no more than is known.
 
-use super::budget::{Budget, Work};
+use super::budget::{Budget, StepAllowance};
 use super::constraints::{self, Constraint, SlotChoice};
 use crate::inventory::component::Component;
 use crate::inventory::observed::Owner;
@@ -9,7 +9,7 @@ use crate::inventory::{Instance, InstanceSource, Inventory, KubeProxy, Kubelet, 
 use crate::plan::PlanOptions;
 use crate::plan::problem::groups::{self, NodeClass, NodeGroup};
 use crate::plan::steps::{Cause, Plan};
-use crate::plan::upgrade::upgrade_within;
+use crate::plan::upgrade::plan_upgrade_within_budget;
 use crate::policy::policy_file;
 
 /// A node of a test: the minor of its kubelet, that of its kube-proxy, and the number of the kube-proxy's DaemonSet.
@@ -54,7 +54,7 @@ fn cluster(nodes: &[Versions]) -> Inventory {
 fn plan_with_budget(budget: &Budget, inventory: &Inventory, pair: u16, target: u16) -> Plan {
     let text = format!("name: a\nlimits: [{{component: kube-proxy, reference: kubelet, older: {pair}}}]\n");
     let policy = policy_file::from_text("a.yaml", &text).unwrap();
-    let made = upgrade_within(
+    let made = plan_upgrade_within_budget(
         budget,
         inventory,
         &policy,
@@ -79,14 +79,14 @@ fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
         let counts = |plan: &Plan| (plan.hops, plan.node_rolls, plan.windows, plan.kube_proxy_updates);
         let mut unproved = 0;
         for steps in (0..60).map(|number| number * number * 4) {
-            let work = || Work::new(steps);
+            let work = || StepAllowance::new(steps);
             for budget in [
                 Budget {
                     least: work(),
                     ..Budget::default()
                 },
                 Budget {
-                    least: Work::new(0),
+                    least: StepAllowance::new(0),
                     any: work(),
                     ..Budget::default()
                 },
@@ -142,7 +142,8 @@ fn rolls_in_either_slot(one: usize, other: usize) -> Constraint {
 
 #[test]
 fn windows_are_not_chosen_among_too_many_conditions_or_sets() {
-    let fewest = |constraints: &[Constraint]| constraints::fewest_slots(constraints, 24, None, &Work::new(0));
+    let fewest =
+        |constraints: &[Constraint]| constraints::fewest_slots(constraints, 24, None, &StepAllowance::new(0));
     let pairs: Vec<Constraint> = (0..17)
         .flat_map(|one| (0..one).map(move |other| rolls_in_either_slot(one, other)))
         .collect();
@@ -163,7 +164,7 @@ fn windows_are_not_chosen_among_too_many_conditions_or_sets() {
 #[test]
 fn sets_of_windows_are_listed_latest_first_up_to_a_limit() {
     let choices = |at_most| {
-        constraints::window_sets(
+        constraints::window_sets_and_whether_complete(
             &[rolls_in_either_slot(0, 1), rolls_in_either_slot(2, 3)],
             4,
             2,
@@ -174,7 +175,10 @@ fn sets_of_windows_are_listed_latest_first_up_to_a_limit() {
     assert_eq!(choices(1), (vec![0b1010], false));
     // Ten of forty slots are found only if a set is given up as soon as it has missed a constraint.
     let first: Vec<Constraint> = (0..10).map(|slot| rolls_in_either_slot(slot, slot)).collect();
-    assert_eq!(constraints::window_sets(&first, 40, 10, 9), (vec![0x3ff], true));
+    assert_eq!(
+        constraints::window_sets_and_whether_complete(&first, 40, 10, 9),
+        (vec![0x3ff], true)
+    );
 }
 
 #[test]
@@ -213,7 +217,7 @@ fn every_two_constraints_over_three_slots_get_the_best_of_all_choices() {
                 .filter(|&it| meets(it, one) && meets(it, other))
                 .min_by_key(order);
             assert_eq!(
-                constraints::fewest_slots(&[one, other], 3, fixed, &Work::new(0)),
+                constraints::fewest_slots(&[one, other], 3, fixed, &StepAllowance::new(0)),
                 best,
                 "{one:?} {other:?}"
             );
@@ -243,7 +247,7 @@ fn equal_subproblems_get_the_same_plan_wherever_the_tables_end() {
     let least = plan_with_budget(&Budget::default(), &inventory, 3, 31);
     for steps in 0..200 {
         let budget = Budget {
-            tables: Work::new(steps),
+            tables: StepAllowance::new(steps),
             ..Budget::default()
         };
         assert_eq!(plan_with_budget(&budget, &inventory, 3, 31), least, "{steps}");
@@ -268,7 +272,10 @@ fn a_third_kube_proxy_of_a_node_counts_as_more_work() {
         pods: vec![(0, Minor::new(30))],
         ..groups::Profile::empty()
     };
-    assert_eq!(NodeGroup::new(NodeClass::new(profile, 1)).work_to_judge(), 2);
+    assert_eq!(
+        NodeGroup::new(NodeClass::new(profile, 1)).relative_cost_of_skew_check(),
+        2
+    );
 }
 
 #[test]

@@ -46,7 +46,7 @@ impl<'a> WindowChooser<'a> {
         // A subproblem whose cheapest schedule is unknown keeps the schedule that was found.
         for subproblem in (0..subproblems.len()).filter(|&subproblem| subproblems[subproblem].is_approximate)
         {
-            let (rolls, updates) = solver.slots_of_cheapest(subproblem);
+            let (rolls, updates) = solver.roll_and_update_slots_of_cheapest(subproblem);
             let slots = |slots: SlotSet| {
                 (0..=solver.model.last)
                     .map(|slot| 1 << slot)
@@ -91,7 +91,7 @@ impl<'a> WindowChooser<'a> {
     }
 
     /// The windows and the slots with updates only, and the cost of each subproblem with them.
-    pub(crate) fn choose(&self) -> (SlotChoice, Vec<Counts>) {
+    pub(crate) fn choose_slots_and_subproblem_costs(&self) -> (SlotChoice, Vec<Counts>) {
         let targets = self.cost_limits(Updates::InChosenSlots);
         let any = self.cost_limits(Updates::InAnySlot);
         let mut of_rolls = self.known_roll_constraints();
@@ -129,7 +129,7 @@ impl<'a> WindowChooser<'a> {
         targets: Vec<Counts>,
     ) -> (SlotChoice, Vec<Counts>) {
         let slots = self.solver.model.last + 1;
-        let (candidates, are_all) = constraints::window_sets(
+        let (candidates, are_all) = constraints::window_sets_and_whether_complete(
             constraints,
             slots,
             first.windows.count_ones(),
@@ -315,7 +315,7 @@ impl<'a> WindowChooser<'a> {
                     updates => updates.saturating_sub(lowest.counts.updates - own),
                 },
             };
-            let bound = &solver.bounds().of(subproblem, group)[position];
+            let bound = &solver.bounds().of_node_group(subproblem, group)[position];
             (
                 Relaxation::new(
                     solver.model,
@@ -368,9 +368,9 @@ pub(crate) fn with_latest_updates(
         chosen,
         best: None,
     };
-    let searched = search.explore_branch(chosen.update_only, 0);
+    let searched = search.explore_update_slot_choices(chosen.update_only, 0);
     if searched
-        .and_then(|()| search.explore_branch(solver.all & !chosen.windows, 0))
+        .and_then(|()| search.explore_update_slot_choices(solver.all & !chosen.windows, 0))
         .is_err()
     {
         solver.is_proved.set(false);
@@ -392,7 +392,7 @@ struct Branches<'a> {
 
 impl Branches<'_> {
     /// Examines the choices within `allowed` that contain `kept`.
-    fn explore_branch(&mut self, allowed: SlotSet, mut kept: SlotSet) -> Result<(), Stopped> {
+    fn explore_update_slot_choices(&mut self, allowed: SlotSet, mut kept: SlotSet) -> Result<(), Stopped> {
         let Some(lateness) = self.latest_updates_per_slot(allowed)? else {
             return Ok(());
         };
@@ -409,7 +409,7 @@ impl Branches<'_> {
                 break;
             }
             let first = 1 << (used & !kept).trailing_zeros();
-            self.explore_branch(allowed & !first, kept)?;
+            self.explore_update_slot_choices(allowed & !first, kept)?;
             kept |= first;
         }
         Ok(())
@@ -436,7 +436,7 @@ impl Branches<'_> {
                 let updates = moves.iter().filter(|moved| matches!(moved, Move::Update { .. }));
                 *all += updates.count() * self.copies[subproblem];
             }
-            solver.store_schedule(subproblem, schedule);
+            solver.store_schedule_and_tell_if_it_moves(subproblem, schedule);
         }
         Ok(Some(lateness))
     }

@@ -9,7 +9,7 @@ use crate::plan::problem::groups::{DaemonSet, NodeGroup, PlannedVersion};
 use crate::plan::search::model::{Model, Move};
 
 /// The moves of one step.
-pub(crate) enum Batch {
+pub(crate) enum MovesOfStep {
     /// Groups are rolled.
     Rolled {
         to: Minor,
@@ -44,15 +44,15 @@ pub(crate) fn versions_today(model: &Model<'_>) -> Vec<Versions> {
     versions.collect()
 }
 
-pub(crate) fn apply(versions: &mut [Versions], batch: &Batch) {
+pub(crate) fn apply_moves_to_versions(versions: &mut [Versions], batch: &MovesOfStep) {
     match batch {
-        Batch::Rolled { to, groups } => {
+        MovesOfStep::Rolled { to, groups } => {
             for &(subproblem, group) in groups {
                 let version = &mut versions[subproblem].groups[group];
                 *version = version.rolled_to(*to);
             }
         }
-        Batch::Updated {
+        MovesOfStep::Updated {
             to,
             daemon_set: (subproblem, daemon_set),
         } => versions[*subproblem].daemon_sets[*daemon_set] = Some(*to),
@@ -65,7 +65,7 @@ pub(crate) fn apply_hop(model: &Model<'_>, versions: &mut [Versions], slot: usiz
     for (subproblem, versions) in model.problem.subproblems.iter().zip(versions) {
         let daemon_sets = subproblem.daemon_sets.iter().zip(&versions.daemon_sets);
         let after: Vec<PlannedVersion> = daemon_sets
-            .map(|(daemon_set, version)| Model::daemon_set_after(daemon_set, *version, hop))
+            .map(|(daemon_set, version)| Model::daemon_set_version_after_hop(daemon_set, *version, hop))
             .collect();
         for (group, version) in subproblem.groups.iter().zip(&mut versions.groups) {
             *version = model
@@ -91,7 +91,7 @@ pub(crate) fn batches_of_slot(
     slot: usize,
     moves: &[&[Move]],
     versions: &[Versions],
-) -> Vec<Batch> {
+) -> Vec<MovesOfStep> {
     let mut subproblems: Vec<Vec<Phase>> = Vec::with_capacity(moves.len());
     for (subproblem, moves) in moves.iter().enumerate() {
         let mut phases = split_into_phases(moves);
@@ -113,7 +113,7 @@ pub(crate) fn batches_of_slot(
             let rolled = phases.last_mut().and_then(|phase| phase.rolls.remove(&to));
             groups.extend(rolled.into_iter().flatten().map(|group| (subproblem, group)));
         }
-        steps.push(Batch::Rolled { to, groups });
+        steps.push(MovesOfStep::Rolled { to, groups });
     }
     push_due_updates(&mut subproblems, &mut steps, |_| true);
     steps
@@ -122,13 +122,13 @@ pub(crate) fn batches_of_slot(
 /// Adds the next updates of the subproblems for which `is_due` is true.
 fn push_due_updates(
     subproblems: &mut [Vec<Phase>],
-    steps: &mut Vec<Batch>,
+    steps: &mut Vec<MovesOfStep>,
     is_due: impl Fn(&[Phase]) -> bool,
 ) {
     for (subproblem, phases) in subproblems.iter_mut().enumerate() {
         while let (is_due, Some(phase)) = (is_due(phases), phases.last_mut()) {
             if let Some((daemon_set, to)) = phase.update.take_if(|_| is_due) {
-                steps.push(Batch::Updated {
+                steps.push(MovesOfStep::Updated {
                     to,
                     daemon_set: (subproblem, daemon_set),
                 });

@@ -85,13 +85,15 @@ fn groups_stuck_by_themselves(task: &Task<'_>, last: usize, subproblem: usize) -
         .collect();
     let is_stuck = |index: &usize| {
         let group = &of.groups[*index];
-        let mut of_daemon_sets = bounds.of(subproblem, *index).iter().enumerate();
+        let mut of_daemon_sets = bounds.of_node_group(subproblem, *index).iter().enumerate();
         of_daemon_sets.any(|(position, bound)| {
             let daemon_set = group
                 .daemon_sets
                 .get(position)
                 .and_then(|&daemon_set| daemon_sets[daemon_set]);
-            bound.at(0, daemon_set, group.version_today()).is_never()
+            bound
+                .least_cost_from(0, daemon_set, group.version_today())
+                .is_never()
         })
     };
     (0..of.groups.len()).filter(is_stuck).collect()
@@ -105,7 +107,7 @@ fn component_too_far_behind(
     (version, daemon_sets): (GroupVersion, &[PlannedVersion]),
 ) -> Option<(Component, Minor, Held)> {
     let slot = model.last;
-    let half = model.hops.mid_hop_moment(slot);
+    let half = model.hops.moment_index_of_mid_hop(slot);
     let lo = model.oldest_apiserver(slot);
     let is_bound = version.moves_with_own_apiserver(class, lo);
     let held = |kubelet: Option<Minor>| match kubelet.max(group.lowest_minor_for_roll()) {

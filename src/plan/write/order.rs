@@ -3,14 +3,18 @@
 
 use std::collections::BTreeSet;
 
-use super::batches::{Batch, Versions};
+use super::batches::{MovesOfStep, Versions};
 use crate::inventory::version::Minor;
 use crate::plan::search::model::Model;
 
 /// If the first of the remaining `steps` of a slot is a roll that would leave kube-proxies too far behind their kubelets,
 /// moves the next update of each of their DaemonSets before it. `versions` are those before `steps`.
-pub(super) fn move_overdue_updates_first(model: &Model<'_>, versions: &[Versions], steps: &mut [Batch]) {
-    let Some(Batch::Rolled { to, groups }) = steps.first() else {
+pub(super) fn move_overdue_updates_first(
+    model: &Model<'_>,
+    versions: &[Versions],
+    steps: &mut [MovesOfStep],
+) {
+    let Some(MovesOfStep::Rolled { to, groups }) = steps.first() else {
         return;
     };
     if model.settings.updates_replace_nodes {
@@ -19,7 +23,7 @@ pub(super) fn move_overdue_updates_first(model: &Model<'_>, versions: &[Versions
     let mut outrun = daemon_sets_left_behind(model, versions, groups, *to);
     let mut roll = 0;
     for at in 1..steps.len() {
-        if let Batch::Updated { to, daemon_set } = steps[at]
+        if let MovesOfStep::Updated { to, daemon_set } = steps[at]
             && outrun.remove(&daemon_set)
             && stays_near_its_kubelets(model, versions, daemon_set, to, &steps[roll..at])
         {
@@ -43,7 +47,7 @@ fn daemon_sets_left_behind(
         let moved = classes.filter(|class| Model::is_moved_by_roll(class, now.groups[group], to));
         for &(daemon_set, today) in moved.flat_map(|class| &class.profile.pods) {
             let proxy = now.daemon_sets[daemon_set].unwrap_or(today);
-            if proxy < to && model.skew.is_apart(proxy, to) {
+            if proxy < to && model.skew.is_proxy_too_far_from_kubelet(proxy, to) {
                 outrun.insert((subproblem, daemon_set));
             }
         }
@@ -58,13 +62,15 @@ fn stays_near_its_kubelets(
     versions: &[Versions],
     (subproblem, daemon_set): (usize, usize),
     proxy: Minor,
-    overtaken: &[Batch],
+    overtaken_steps: &[MovesOfStep],
 ) -> bool {
     let mut all = model.problem.subproblems[subproblem].groups.iter().enumerate();
     all.all(|(index, group)| {
         let now = versions[subproblem].groups[index];
-        let later = overtaken.iter().filter_map(|step| match step {
-            Batch::Rolled { to, groups } if groups.contains(&(subproblem, index)) => Some(now.rolled_to(*to)),
+        let later = overtaken_steps.iter().filter_map(|step| match step {
+            MovesOfStep::Rolled { to, groups } if groups.contains(&(subproblem, index)) => {
+                Some(now.rolled_to(*to))
+            }
             _ => None,
         });
         let hosts =
@@ -76,6 +82,6 @@ fn stays_near_its_kubelets(
                     .chain([now])
                     .filter_map(|at| Model::kubelet_minor(class, at))
             })
-            .all(|kubelet| !model.skew.is_apart(proxy, kubelet))
+            .all(|kubelet| !model.skew.is_proxy_too_far_from_kubelet(proxy, kubelet))
     })
 }

@@ -38,20 +38,22 @@ impl LaterSteps<'_> {
     /// the order; the hop that requires it; a later step; the required end at the target.
     fn choose_reason(
         &self,
-        mended: Option<&'static Rule>,
-        enabled: Option<&LaterStep>,
-        before_hop: Option<Reason>,
-        ends: Option<Reason>,
+        mended_rule: Option<&'static Rule>,
+        enabled_step: Option<&LaterStep>,
+        hop_reason: Option<Reason>,
+        finish_at_target_reason: Option<Reason>,
     ) -> Option<Reason> {
-        let mended = mended.map(|rule| Reason::MendToday { rule });
+        let mended = mended_rule.map(|rule| Reason::MendToday { rule });
         let makes_way = |later: &LaterStep| Reason::MakesWay { step: later.number };
-        let now = enabled.filter(|later| later.slot == self.slot).map(makes_way);
+        let now = enabled_step
+            .filter(|later| later.slot == self.slot)
+            .map(makes_way);
         let again = self.again.map(|step| Reason::MakesWay { step });
         mended
             .or(now)
-            .or(before_hop)
-            .or_else(|| enabled.map(makes_way))
-            .or(ends)
+            .or(hop_reason)
+            .or_else(|| enabled_step.map(makes_way))
+            .or(finish_at_target_reason)
             .or(again)
     }
 }
@@ -76,8 +78,8 @@ pub(crate) fn reason_for_roll(
         .iter()
         .filter_map(|class| Model::kubelet_minor(class, version))
         .min()?;
-    let enabled = ahead.first_enabled_step(|proxy| model.skew.is_apart(proxy, kubelet));
-    let stranded = hops_raising_newest(model, slot).find_map(|(slot, hop)| {
+    let enabled = ahead.first_enabled_step(|proxy| model.skew.is_proxy_too_far_from_kubelet(proxy, kubelet));
+    let stranded = hops_raising_newest_apiserver(model, slot).find_map(|(slot, hop)| {
         let (component, minor) = component_too_far_behind(model, group, (version, daemon_sets), slot)?;
         Some(reason_before_hop(model.skew.policy(), component, minor, hop))
     });
@@ -87,7 +89,7 @@ pub(crate) fn reason_for_roll(
         .any(|&daemon_set| subproblem.daemon_sets[daemon_set].follows);
     let apart = || {
         let hop = minors_of_later_hops(model, slot)
-            .find(|&hop| is_followed && model.skew.is_apart(hop, kubelet))?;
+            .find(|&hop| is_followed && model.skew.is_proxy_too_far_from_kubelet(hop, kubelet))?;
         Some(pair_apart_reason(
             model.skew.policy(),
             Component::Kubelet,
@@ -113,7 +115,7 @@ fn component_too_far_behind(
     (version, daemon_sets): (GroupVersion, &[PlannedVersion]),
     slot: usize,
 ) -> Option<(Component, Minor)> {
-    let moment = model.hops.mid_hop_moment(slot);
+    let moment = model.hops.moment_index_of_mid_hop(slot);
     let behind = group.classes.iter().filter_map(|class| {
         let kubelet = Model::kubelet_minor(class, version)?;
         if model.skew.is_kubelet_behind(moment, kubelet) {
@@ -150,11 +152,12 @@ pub(crate) fn reason_for_update(
     });
     let (lowest, _) = daemon_set.minor_range_at(version)?;
     let policy = model.skew.policy();
-    let enabled = ahead.first_enabled_step(|kubelet| model.skew.is_apart(lowest, kubelet));
-    let stranded = hops_raising_newest(model, slot).find_map(|(slot, hop)| {
+    let enabled =
+        ahead.first_enabled_step(|kubelet| model.skew.is_proxy_too_far_from_kubelet(lowest, kubelet));
+    let stranded = hops_raising_newest_apiserver(model, slot).find_map(|(slot, hop)| {
         let is_stranded = model
             .skew
-            .is_proxy_behind(model.hops.mid_hop_moment(slot), lowest);
+            .is_proxy_behind(model.hops.moment_index_of_mid_hop(slot), lowest);
         is_stranded.then(|| reason_before_hop(policy, Component::KubeProxy, lowest, hop))
     });
     let is_bound = groups.iter().any(|(group, at)| {
@@ -164,8 +167,8 @@ pub(crate) fn reason_for_update(
             .any(|class| at.moves_with_own_apiserver(class, model.oldest_apiserver(slot)))
     });
     let apart = || {
-        let hop =
-            minors_of_later_hops(model, slot).find(|&hop| is_bound && model.skew.is_apart(lowest, hop))?;
+        let hop = minors_of_later_hops(model, slot)
+            .find(|&hop| is_bound && model.skew.is_proxy_too_far_from_kubelet(lowest, hop))?;
         Some(pair_apart_reason(
             policy,
             Component::KubeProxy,
@@ -195,7 +198,7 @@ fn minors_of_later_hops(model: &Model<'_>, slot: usize) -> impl Iterator<Item = 
 }
 
 /// The slots before hops that raise the newest apiserver, with the minors that those reach.
-fn hops_raising_newest(model: &Model<'_>, slot: usize) -> impl Iterator<Item = (usize, Minor)> {
+fn hops_raising_newest_apiserver(model: &Model<'_>, slot: usize) -> impl Iterator<Item = (usize, Minor)> {
     (slot..model.last).filter_map(move |slot| {
         let hop = model.hop(slot)?;
         hop.raises_newest().then_some((slot, hop.to))

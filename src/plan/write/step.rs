@@ -205,7 +205,10 @@ impl<'a> StepWriter<'a> {
         let must_rejoin = Spec::of(self.inventory).habits.lagging_workers == Some(Loss::InPlaceUpgrade);
         let those = |is_such: &dyn Fn(&Node) -> bool| self.sorted_names_where(&roll.nodes, is_such);
         let notes: [(Note, Vec<String>); 6] = [
-            (StepNote::NotInRollout, those(&|node| self.rollout.omits(node))),
+            (
+                StepNote::NotInRollout,
+                those(&|node| self.rollout.exists_and_omits_node(node)),
+            ),
             (StepNote::Fargate, those(&|node| node.fargate)),
             (StepNote::Cordoned, those(&|node| node.cordoned)),
             (StepNote::NotReady, those(&|node| node.ready == Some(false))),
@@ -228,7 +231,9 @@ impl<'a> StepWriter<'a> {
 
     /// The container runtimes that are no longer supported between the minors of a roll, with their nodes.
     fn notes_on_runtimes(&self, nodes: &[usize], from: Minor, to: Minor) -> impl Iterator<Item = StepNote> {
-        let ends = ENDS.iter().filter(move |end| end.is_between(from, to));
+        let ends = ENDS
+            .iter()
+            .filter(move |end| end.is_reached_by_kubelet_upgrade(from, to));
         ends.filter_map(move |end| {
             let is_met = |node: &Node| {
                 support_ends_before(node, to).any(|met| (met.kind, met.kubelet) == (end.kind, end.kubelet))

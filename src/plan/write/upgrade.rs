@@ -1,6 +1,6 @@
 //! Writes the steps of a plan from its moves, with nodes, pools, reasons and notes.
 
-use super::batches::{self, Batch, Versions, apply, apply_hop, versions_today};
+use super::batches::{self, MovesOfStep, Versions, apply_hop, apply_moves_to_versions, versions_today};
 use super::reason::{self, LaterStep, LaterSteps};
 use super::step::{Roll, StepWriter};
 use super::{order, unfinished};
@@ -13,7 +13,7 @@ use crate::plan::steps::{Plan, Reason, Step, StepKind};
 /// The content of a step before it is written.
 enum Action {
     Managers(Step),
-    Moves(Batch),
+    Moves(MovesOfStep),
     Hop,
 }
 
@@ -48,17 +48,17 @@ impl<'a> UpgradeWriter<'a> {
         for (number, &(slot, ref action)) in (1..).zip(&actions) {
             if now.replace(slot) != Some(slot) {
                 let has_rolls = actions.iter().any(|(other, action)| {
-                    *other == slot && matches!(action, Action::Moves(Batch::Rolled { .. }))
+                    *other == slot && matches!(action, Action::Moves(MovesOfStep::Rolled { .. }))
                 });
                 self.plan.windows += usize::from(has_rolls);
                 window = has_rolls.then_some(self.plan.windows);
             }
             let step = match action {
                 Action::Managers(step) => step.clone(),
-                Action::Moves(Batch::Rolled { to, groups }) => {
+                Action::Moves(MovesOfStep::Rolled { to, groups }) => {
                     self.write_roll(slot, *to, groups, &actions[number..], number)
                 }
-                Action::Moves(Batch::Updated { to, daemon_set }) => {
+                Action::Moves(MovesOfStep::Updated { to, daemon_set }) => {
                     self.write_update(slot, *to, *daemon_set, &actions[number..], number)
                 }
                 Action::Hop => self.write_hop(slot),
@@ -101,7 +101,7 @@ impl<'a> UpgradeWriter<'a> {
             let mut steps = batches::batches_of_slot(self.model, slot, &moves, &versions);
             for at in 0..steps.len() {
                 order::move_overdue_updates_first(self.model, &versions, &mut steps[at..]);
-                apply(&mut versions, &steps[at]);
+                apply_moves_to_versions(&mut versions, &steps[at]);
             }
             actions.extend(steps.into_iter().map(|batch| (slot, Action::Moves(batch))));
             apply_hop(self.model, &mut versions, slot);
@@ -119,11 +119,11 @@ impl<'a> UpgradeWriter<'a> {
         slot: usize,
         to: Minor,
         groups: &[(usize, usize)],
-        ahead: &[(usize, Action)],
-        number: usize,
+        later_actions: &[(usize, Action)],
+        step_number: usize,
     ) -> Step {
         let reasons = groups.iter().filter_map(|&(subproblem, group)| {
-            self.reason_to_roll(slot, to, (subproblem, group), ahead, number)
+            self.reason_to_roll(slot, to, (subproblem, group), later_actions, step_number)
         });
         let reason = reason::most_important(reasons);
         let mut rolled = Roll::default();
@@ -159,11 +159,13 @@ impl<'a> UpgradeWriter<'a> {
         for (number, (slot, action)) in (number + 1..).zip(ahead) {
             let slot = *slot;
             match action {
-                Action::Moves(Batch::Rolled { groups, .. }) if groups.contains(&(subproblem, group)) => {
+                Action::Moves(MovesOfStep::Rolled { groups, .. })
+                    if groups.contains(&(subproblem, group)) =>
+                {
                     again = Some(number);
                     break;
                 }
-                Action::Moves(Batch::Updated { to, daemon_set })
+                Action::Moves(MovesOfStep::Updated { to, daemon_set })
                     if daemon_set.0 == subproblem && own.daemon_sets.contains(&daemon_set.1) =>
                 {
                     others.push(LaterStep {
@@ -196,12 +198,12 @@ impl<'a> UpgradeWriter<'a> {
         slot: usize,
         to: Minor,
         (subproblem, daemon_set): (usize, usize),
-        ahead: &[(usize, Action)],
-        number: usize,
+        later_actions: &[(usize, Action)],
+        step_number: usize,
     ) -> Step {
         let own = &self.model.problem.subproblems[subproblem].daemon_sets[daemon_set];
         let version = self.versions[subproblem].daemon_sets[daemon_set];
-        let reason = self.reason_to_update(slot, to, (subproblem, daemon_set), ahead, number);
+        let reason = self.reason_to_update(slot, to, (subproblem, daemon_set), later_actions, step_number);
         let from = own.minor_range_at(version).map_or(to, |(low, _)| low);
         self.versions[subproblem].daemon_sets[daemon_set] = Some(to);
         self.plan.kube_proxy_updates += 1;
@@ -223,13 +225,13 @@ impl<'a> UpgradeWriter<'a> {
         for (number, (slot, action)) in (number + 1..).zip(ahead) {
             let slot = *slot;
             match action {
-                Action::Moves(Batch::Updated {
+                Action::Moves(MovesOfStep::Updated {
                     daemon_set: other, ..
                 }) if *other == (subproblem, daemon_set) => {
                     again = Some(number);
                     break;
                 }
-                Action::Moves(Batch::Rolled { to, groups }) => {
+                Action::Moves(MovesOfStep::Rolled { to, groups }) => {
                     let is_on = |&(other, group): &(usize, usize)| {
                         other == subproblem && of.groups[group].daemon_sets.contains(&daemon_set)
                     };
@@ -316,7 +318,7 @@ impl<'a> UpgradeWriter<'a> {
     }
 
     /// The plan, with what is unfinished at the end.
-    pub(crate) fn finish(mut self, is_stopped: bool) -> Plan {
+    pub(crate) fn into_plan(mut self, is_stopped: bool) -> Plan {
         unfinished::add_unfinished(
             &mut self.plan,
             self.model,

@@ -48,7 +48,7 @@ fn apiserver_spread_evidence(
     }
     let (&oldest, _) = instances.first_key_value()?;
     let (&newest, _) = instances.last_key_value()?;
-    if !context.policy.is_spread(oldest, newest) {
+    if !context.policy.are_apiservers_too_far_apart(oldest, newest) {
         return None;
     }
     for subjects in instances.values_mut() {

@@ -20,7 +20,7 @@ pub static KUBELET: Rule = Rule {
     judge: |rule, context| {
         at_most_one_finding(
             Severity::Warning,
-            distance::too_far_behind(rule, context, Against::Newest),
+            distance::evidence_of_too_far_behind(rule, context, Against::Newest),
         )
     },
 };
@@ -40,7 +40,7 @@ pub static KUBE_PROXY: Rule = Rule {
     judge: |rule, context| {
         at_most_one_finding(
             Severity::Warning,
-            distance::too_far_behind(rule, context, Against::Newest),
+            distance::evidence_of_too_far_behind(rule, context, Against::Newest),
         )
     },
 };
@@ -71,7 +71,7 @@ const fn rule_for_manager(component: Component, name: &'static str) -> Rule {
         judge: |rule, context| {
             at_most_one_finding(
                 Severity::Warning,
-                distance::too_far_behind(rule, context, Against::Newest),
+                distance::evidence_of_too_far_behind(rule, context, Against::Newest),
             )
         },
     }

@@ -57,10 +57,10 @@ fn judged_kubelets<'a>(context: &Context<'a>) -> impl Iterator<Item = RunningCom
     })
 }
 
-/// The judged kube-proxies with a known version, including those on unlisted nodes. `is_ahead` adds those that are starting.
+/// The judged kube-proxies with a known version, including those on unlisted nodes. `includes_starting` adds those that are starting.
 fn judged_kube_proxies<'a>(
     context: &Context<'a>,
-    is_ahead: bool,
+    includes_starting: bool,
 ) -> impl Iterator<Item = RunningComponent<'a>> {
     let listed = context.judged_nodes().flat_map(|node| {
         let of_node = node.proxies.iter();
@@ -73,7 +73,7 @@ fn judged_kube_proxies<'a>(
     listed
         .chain(stray.map(|proxy| (proxy.node.as_deref(), proxy, false)))
         .filter_map(move |(node, proxy, is_bound)| {
-            let version = if is_ahead {
+            let version = if includes_starting {
                 proxy.running_or_starting_version()
             } else {
                 proxy.version.as_ref()
@@ -130,16 +130,20 @@ pub(super) enum Against {
 }
 
 /// The instances of the rule's component that are too far behind.
-pub(super) fn too_far_behind(rule: &Rule, context: &Context<'_>, against: Against) -> Option<Evidence> {
-    too_far_behind_among(rule, context, against, |_| true)
-}
-
-/// The instances of the rule's component that are too far behind, among those whose minor passes `is_meant`.
-pub(super) fn too_far_behind_among(
+pub(super) fn evidence_of_too_far_behind(
     rule: &Rule,
     context: &Context<'_>,
     against: Against,
-    is_meant: impl Fn(Minor) -> bool,
+) -> Option<Evidence> {
+    evidence_of_too_far_behind_among(rule, context, against, |_| true)
+}
+
+/// The instances of the rule's component that are too far behind, among those whose minor passes `includes_minor`.
+pub(super) fn evidence_of_too_far_behind_among(
+    rule: &Rule,
+    context: &Context<'_>,
+    against: Against,
+    includes_minor: impl Fn(Minor) -> bool,
 ) -> Option<Evidence> {
     let component = rule.component?;
     let policy = context.policy;
@@ -155,7 +159,7 @@ pub(super) fn too_far_behind_among(
     let may_lag = || all.iter().filter(|one| !(is_ahead && one.is_bound));
     let is_out = |minor| policy.is_behind_today(component, minor, apiserver, min_compatibility);
     let newest = context.apiservers.map(|apiservers| apiservers.hi);
-    let is_named = |minor| is_meant(minor) && is_out(minor);
+    let is_named = |minor| includes_minor(minor) && is_out(minor);
     let groups = group_violations_by_minor(may_lag(), is_named, |minor| {
         let limit = if policy.is_behind(component, minor, apiserver) {
             Limit::of(
@@ -197,12 +201,12 @@ pub(super) fn too_far_behind_among(
 }
 
 /// The instances of the rule's component that are newer than the oldest apiserver, with the evidence.
-pub(super) fn too_new<'a>(
+pub(super) fn newer_than_oldest_apiserver<'a>(
     rule: &Rule,
     context: &Context<'a>,
 ) -> Option<(Vec<RunningComponent<'a>>, Evidence)> {
     let all = judged_components(context, rule.component?);
-    let (newer, evidence) = too_new_among(&all, context, context.apiservers?)?;
+    let (newer, evidence) = newer_than_oldest_apiserver_among(&all, context, context.apiservers?)?;
     Some((newer, Evidence::Newer(evidence)))
 }
 
@@ -214,7 +218,8 @@ pub(super) fn must_roll_back_first(rule: &Rule, context: &Context<'_>) -> Vec<(S
         let all = judged_components(context, rule.component?);
         let number = all.len();
         let on_their_own: Vec<_> = all.iter().filter(|one| !one.is_bound).copied().collect();
-        let (out, newer) = too_new_among(&on_their_own, context, Apiservers::all_at(target))?;
+        let (out, newer) =
+            newer_than_oldest_apiserver_among(&on_their_own, context, Apiservers::all_at(target))?;
         let fargate = out.iter().filter(|one| one.fargate);
         Some(MustGoFirst {
             fargate: sorted_names(fargate.filter_map(|one| one.node)),
@@ -229,7 +234,7 @@ pub(super) fn must_roll_back_first(rule: &Rule, context: &Context<'_>) -> Vec<(S
 }
 
 /// The instances that are newer than the oldest of these apiservers.
-fn too_new_among<'a>(
+fn newer_than_oldest_apiserver_among<'a>(
     all: &[RunningComponent<'a>],
     context: &Context<'a>,
     apiservers: Apiservers,

@@ -20,7 +20,7 @@ pub static KUBELET: Rule = Rule {
              downgrade a node in place.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: |rule, context| {
-        let newer = distance::too_new(rule, context);
+        let newer = distance::newer_than_oldest_apiserver(rule, context);
         at_most_one_finding(Severity::Warning, newer.map(|(_, evidence)| evidence))
     },
 };
@@ -38,7 +38,7 @@ pub static KUBE_PROXY: Rule = Rule {
              of the oldest one.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-proxy",
     judge: |rule, context| {
-        let newer = distance::too_new(rule, context);
+        let newer = distance::newer_than_oldest_apiserver(rule, context);
         at_most_one_finding(Severity::Warning, newer.map(|(_, evidence)| evidence))
     },
 };
@@ -78,7 +78,7 @@ const fn rule_for_manager(component: Component, name: &'static str, what: &'stat
                  this component back to the minor of the oldest kube-apiserver.",
         source: "https://kubernetes.io/releases/version-skew-policy/#kube-controller-manager-kube-scheduler-and-cloud-controller-manager",
         judge: |rule, context| {
-            let newer = distance::too_new(rule, context);
+            let newer = distance::newer_than_oldest_apiserver(rule, context);
             newer
                 .map(|(newer, evidence)| (severity_of_newer_managers(context, &newer), evidence))
                 .into_iter()

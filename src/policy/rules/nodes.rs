@@ -96,7 +96,7 @@ pub(crate) static KUBE_PROXY_MISSING: Rule = Rule {
 
 fn nodes_without_kube_proxy(context: &Context<'_>) -> Option<Evidence> {
     let all_have_one = context.judged_nodes().all(|node| !node.proxies.is_empty());
-    if all_have_one || context.inventory.leaves_out(Resource::Pods) {
+    if all_have_one || context.inventory.may_have_unread(Resource::Pods) {
         return None;
     }
     let dead = nodes_with_failed_kube_proxy(context);
@@ -165,14 +165,14 @@ pub(crate) static RUNTIME: Rule = Rule {
     remedy: "Give these nodes the newer runtime when, or before, their kubelets reach that minor.",
     source: "https://kubernetes.io/docs/setup/production-environment/container-runtimes/",
     judge: |_, context| {
-        let runtimes = ending_runtimes(context).into_iter();
+        let runtimes = runtimes_losing_support(context).into_iter();
         runtimes
             .map(|runtime| (Severity::Info, Evidence::Runtime(runtime)))
             .collect()
     },
 };
 
-fn ending_runtimes(context: &Context<'_>) -> Vec<Runtime> {
+fn runtimes_losing_support(context: &Context<'_>) -> Vec<Runtime> {
     let Some(target) = context.target else {
         return Vec::new();
     };

@@ -22,7 +22,8 @@ pub static KUBELET: Rule = Rule {
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: |rule, context| {
         let against = context.target.map(Against::Coming);
-        let evidence = against.and_then(|against| distance::too_far_behind(rule, context, against));
+        let evidence =
+            against.and_then(|against| distance::evidence_of_too_far_behind(rule, context, against));
         at_most_one_finding(Severity::Blocker, evidence)
     },
 };
@@ -41,7 +42,8 @@ pub static KUBE_PROXY: Rule = Rule {
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-proxy",
     judge: |rule, context| {
         let against = context.target.map(Against::Coming);
-        let evidence = against.and_then(|against| distance::too_far_behind(rule, context, against));
+        let evidence =
+            against.and_then(|against| distance::evidence_of_too_far_behind(rule, context, against));
         at_most_one_finding(Severity::Blocker, evidence)
     },
 };
@@ -106,6 +108,7 @@ fn too_far_behind_next_minor(rule: &Rule, context: &Context<'_>) -> Option<Evide
     let apiservers = context.apiservers?;
     let next = Against::Coming(Spec::of(context.inventory).release_after(apiservers.hi));
     // A manager with the minor of the oldest kube-apiserver is upgraded when the running upgrade is completed.
-    let behind = distance::too_far_behind_among(rule, context, next, |minor| minor < apiservers.lo);
-    behind.filter(|it| it.chosen().is_none())
+    let behind =
+        distance::evidence_of_too_far_behind_among(rule, context, next, |minor| minor < apiservers.lo);
+    behind.filter(|it| it.terms_if_version_chosen_by_platform().is_none())
 }

@@ -154,12 +154,12 @@ pub(crate) static PLATFORM: Rule = Rule {
     judge: |_, context| {
         at_most_one_finding(
             Severity::Info,
-            platform_offer(context).map(Evidence::PlatformOffer),
+            rollback_offered_by_platform(context).map(Evidence::PlatformOffer),
         )
     },
 };
 
-fn platform_offer(context: &Context<'_>) -> Option<&'static WayBack> {
+fn rollback_offered_by_platform(context: &Context<'_>) -> Option<&'static WayBack> {
     context.rollback?;
     context.inventory.platform.as_ref()?;
     platforms::way_back(context.inventory)

@@ -56,7 +56,7 @@ fn nodes_left_behind(context: &Context<'_>) -> Option<Evidence> {
             versions.push(version);
         }
     }
-    for (host, version, is_named) in running_controllers(context, &listed) {
+    for (host, version, is_named) in controller_hosts_versions_and_whether_listed(context, &listed) {
         let node = context.inventory.node(host);
         judged += usize::from(node.is_none());
         // Any other Node was counted with the kubelets, or is excluded.
@@ -85,7 +85,7 @@ fn nodes_left_behind(context: &Context<'_>) -> Option<Evidence> {
 
 /// The host and the version of each running controller, and whether the list names it. Empty for a list of workers
 /// alone, whose controllers are upgraded in another way.
-fn running_controllers<'a>(
+fn controller_hosts_versions_and_whether_listed<'a>(
     context: &Context<'a>,
     listed: &BTreeSet<&str>,
 ) -> Vec<(&'a str, &'a Version, bool)> {
@@ -142,12 +142,12 @@ pub(crate) static UNKNOWN_NODE: Rule = Rule {
     ),
     remedy: "Correct the names. A k0s controller without a kubelet is known only if its ControlNode or its Lease was read.",
     source: "https://kubernetes.io/docs/concepts/architecture/nodes/",
-    judge: |_, context| at_most_one_finding(Severity::Warning, unknown_names(context)),
+    judge: |_, context| at_most_one_finding(Severity::Warning, evidence_of_unknown_rollout_names(context)),
 };
 
-fn unknown_names(context: &Context<'_>) -> Option<Evidence> {
+fn evidence_of_unknown_rollout_names(context: &Context<'_>) -> Option<Evidence> {
     let rollout = context.rollout?;
-    if context.inventory.leaves_out(Resource::Nodes) {
+    if context.inventory.may_have_unread(Resource::Nodes) {
         return None;
     }
     let nodes = context.inventory.nodes.iter();

@@ -135,15 +135,16 @@ impl<'a> Context<'a> {
     /// The terms on which the platform chooses the version of this component. `None` in a rollback, which takes the
     /// component back anyway.
     pub(super) fn platform_choice_of(&self, component: Component) -> Option<&'static ChosenManager> {
-        platforms::chooser_of(component, self.inventory).filter(|_| self.rollback.is_none())
+        platforms::terms_if_platform_chooses_version(component, self.inventory)
+            .filter(|_| self.rollback.is_none())
     }
 
     /// The minor at which a kubelet, or a kube-proxy that moves with its node, is judged.
-    pub(super) fn minor_to_judge(&self, own: Minor, is_bound: bool) -> Minor {
+    pub(super) fn minor_to_judge(&self, running_minor: Minor, moves_with_own_apiserver: bool) -> Minor {
         match self.bound_at {
-            Some(minor) if is_bound && self.rollback.is_some() => own.min(minor),
-            Some(minor) if is_bound => own.max(minor),
-            _ => own,
+            Some(minor) if moves_with_own_apiserver && self.rollback.is_some() => running_minor.min(minor),
+            Some(minor) if moves_with_own_apiserver => running_minor.max(minor),
+            _ => running_minor,
         }
     }
 }

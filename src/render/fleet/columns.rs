@@ -83,7 +83,7 @@ impl Column {
     }
 
     /// How important the column is. On a narrow terminal the lowest rank is left out first; rank 100 always stays.
-    pub(crate) const fn rank(self) -> u8 {
+    pub(crate) const fn importance_on_narrow_terminal(self) -> u8 {
         match self {
             Self::Cluster | Self::Target | Self::Verdict => 100,
             Self::BlockingPools => 90,
@@ -110,7 +110,7 @@ impl Column {
         let counted = |number: usize, is_known: bool| match number {
             _ if !is_judged => "?".to_owned(),
             0 if !is_known => "?".to_owned(),
-            number => sentences::thousands(number),
+            number => sentences::with_thousands_separators(number),
         };
         Some(match self {
             Self::Cluster if row.names.len() > 1 => format!("{} (+{})", row.names[0], row.names.len() - 1),
@@ -131,13 +131,13 @@ impl Column {
                 counted(first.filter(|node| !later.contains(node)).count(), is_known)
             }
             Self::OutToday => counted(report.out_today.nodes.len(), report.in_policy.is_some()),
-            Self::NotAssessed => sentences::thousands(report.not_assessed.len()),
+            Self::NotAssessed => sentences::with_thousands_separators(report.not_assessed.len()),
             Self::Risks => counted(report.risks().len(), true),
             Self::BlockingPools | Self::GoodUntil if !is_judged => "?".to_owned(),
             Self::GoodUntil => good_until(report),
             Self::BlockingPools => {
                 let (nodes, has_daemon_set) = Blockers::nodes_to_move_first(report);
-                let pools = pools_of_nodes(report, &nodes, Some(node_rows::unpooled(&report.nodes)));
+                let pools = pools_of_nodes(report, &nodes, Some(node_rows::no_pool_label(&report.nodes)));
                 let components = report.managers_blocking_target().into_iter();
                 shortened_list(
                     components
@@ -189,7 +189,7 @@ fn nodes_to_move_first(report: &Report) -> &[String] {
 fn pools_of_nodes<'a>(
     report: &'a Report,
     nodes: &[impl AsRef<str>],
-    unpooled: Option<&'a str>,
+    no_pool_label: Option<&'a str>,
 ) -> impl Iterator<Item = &'a str> {
     let rows = report.nodes.iter();
     let rows = rows.filter(|row| {
@@ -198,7 +198,7 @@ fn pools_of_nodes<'a>(
             .is_ok()
     });
     let mut seen = BTreeSet::new();
-    let pools = rows.map(move |row| row.pool.as_deref().or(unpooled).unwrap_or(&row.name));
+    let pools = rows.map(move |row| row.pool.as_deref().or(no_pool_label).unwrap_or(&row.name));
     pools.filter(move |pool| seen.insert(*pool))
 }
 

@@ -54,7 +54,7 @@ impl Layout {
             |columns: &[(Column, usize)]| terminal.saturating_sub(columns.iter().map(|it| it.1 + GAP).sum());
         let whole = cells(Column::Cluster);
         if room(&columns) < column_width(Column::Cluster, &whole) {
-            columns.retain(|(column, _)| column.rank() == 100 || !is_empty(*column));
+            columns.retain(|(column, _)| column.importance_on_narrow_terminal() == 100 || !is_empty(*column));
         }
         let brief = names::without_shared_parts(&whole, SHORTEST_NAME, dots);
         let needed = column_width(Column::Cluster, &brief);
@@ -64,15 +64,19 @@ impl Layout {
             } else {
                 IMPORTANT_RANK
             };
-            let ranks = columns.iter().map(|(column, _)| column.rank());
+            let ranks = columns
+                .iter()
+                .map(|(column, _)| column.importance_on_narrow_terminal());
             let least = ranks.filter(|rank| *rank < kept_from).min();
             match (columns.iter_mut().find(|it| it.1 > LONG_CELL), least) {
                 (Some(long), _) => long.1 = LONG_CELL,
-                (None, Some(least)) => columns.retain(|(column, _)| column.rank() != least),
+                (None, Some(least)) => {
+                    columns.retain(|(column, _)| column.importance_on_narrow_terminal() != least);
+                }
                 (None, None) => break,
             }
         }
-        let names = names::within(&whole, room(&columns).max(SHORTEST_NAME), dots);
+        let names = names::shorten_names_to_width(&whole, room(&columns).max(SHORTEST_NAME), dots);
         columns.insert(0, (Column::Cluster, column_width(Column::Cluster, &names)));
         Self { columns, names }
     }

@@ -11,7 +11,7 @@ const WORDS: &[char] = &[':', '/', '\\', '_', '@', '-', '.'];
 
 /// Shortens the names of clusters to `width`. If even the words that differ do not fit, a name ends in the number of
 /// its row.
-pub(crate) fn within(names: &[String], width: usize, dots: &str) -> Vec<String> {
+pub(crate) fn shorten_names_to_width(names: &[String], width: usize, dots: &str) -> Vec<String> {
     let brief = without_shared_parts(names, width, dots);
     let mut shown: Vec<String> = brief.iter().map(|name| shortened(name, width, dots)).collect();
     for mut rows in rows_with_equal_text(&shown) {

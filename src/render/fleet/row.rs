@@ -68,7 +68,7 @@ fn needs_explanation(row: &FleetRow) -> bool {
     let has_more = if row.is_done {
         !sentences::is_plainly_done(report)
     } else if report.target.is_none() {
-        report.outcome == Outcome::Unfinished || sentences::is_next_blocked(report)
+        report.outcome == Outcome::Unfinished || sentences::is_next_minor_blocked(report)
     } else {
         report.verified().is_some()
     };
@@ -86,7 +86,7 @@ pub(crate) fn worst_first(fleet: &Fleet) -> Vec<usize> {
     order.sort_by_cached_key(|at| {
         let row = &fleet.rows[*at];
         match shown_verdict(row) {
-            Verdict::Blocked if is_stuck(&row.report) => 0,
+            Verdict::Blocked if needs_work_even_without_far_target(&row.report) => 0,
             Verdict::Blocked if has_upgrade_to_do_now(&row.report) => 1,
             Verdict::Blocked => 2,
             Verdict::Unknown => 3,
@@ -101,7 +101,7 @@ pub(crate) fn worst_first(fleet: &Fleet) -> Vec<usize> {
 
 /// Whether a cluster needs work even without a far target: it is out of policy, its upgrade is not done, or the first
 /// control plane upgrade of its path is blocked.
-fn is_stuck(report: &Judgement) -> bool {
+fn needs_work_even_without_far_target(report: &Judgement) -> bool {
     report.in_policy == Some(false)
         || report.verified() == Some(Verified::NotDone)
         || (report.path.first()).is_some_and(|hop| hop.verdict == Verdict::Blocked)
@@ -197,7 +197,13 @@ fn count_categories(kinds: impl Iterator<Item = Category>) -> String {
     let mut kinds: Vec<_> = kinds.collect();
     kinds.sort_unstable();
     let counts = kinds.chunk_by(PartialEq::eq);
-    let counts = counts.map(|same| format!("{} {}", sentences::thousands(same.len()), same[0].words));
+    let counts = counts.map(|same| {
+        format!(
+            "{} {}",
+            sentences::with_thousands_separators(same.len()),
+            same[0].words
+        )
+    });
     counts.collect::<Vec<_>>().join(", ")
 }
 
@@ -222,13 +228,13 @@ fn cluster_line_with(row: &FleetRow, answer: fn(&Judgement) -> String) -> String
         Some(why) => format!("NOT JUDGED · {why}"),
         None => answer(report),
     };
-    let accepted = sentences::acceptances(report).into_iter();
+    let accepted = sentences::lines_of_waivers_in_force(report).into_iter();
     let parts: Vec<String> = std::iter::once(text).chain(accepted).collect();
     format!("{}: {}", row.names.join(", "), parts.join(" · "))
 }
 
 /// The line about a cluster for people. It has the [`explanation`], and names the cluster only once.
-pub(crate) fn line(row: &FleetRow) -> String {
+pub(crate) fn line_for_people(row: &FleetRow) -> String {
     let line = if needs_explanation(row) {
         cluster_line_with(row, sentences::whole_headline)
     } else {
@@ -246,13 +252,13 @@ pub(super) fn gate_lines(row: &FleetRow) -> Vec<String> {
         row,
         judged
             .into_iter()
-            .flat_map(|report| sentences::gate_causes_below(report, &first_line)),
+            .flat_map(|report| sentences::gate_causes_below_first_line(report, &first_line)),
     )
 }
 
-/// The [`line`] of a cluster, and then its [`gate_lines`].
+/// The [`line_for_people`] of a cluster, and then its [`gate_lines`].
 pub(super) fn line_with_gate_lines(row: &FleetRow) -> impl Iterator<Item = String> {
-    std::iter::once(line(row)).chain(gate_lines(row))
+    std::iter::once(line_for_people(row)).chain(gate_lines(row))
 }
 
 pub(super) fn prefix_with_cluster_name(

@@ -51,8 +51,9 @@ pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn 
         }
     }
     let rows = || order.iter().map(|at| &fleet.rows[*at]);
-    let accepted =
-        rows().flat_map(|row| row::prefix_with_cluster_name(row, sentences::acceptances(&row.report)));
+    let accepted = rows().flat_map(|row| {
+        row::prefix_with_cluster_name(row, sentences::lines_of_waivers_in_force(&row.report))
+    });
     write_section("ACCEPTED", accepted, theme, out)?;
     write_section("GATE", rows().flat_map(row::gate_lines), theme, out)?;
     if style.details {

@@ -177,7 +177,7 @@ fn sign_and_css_class(row: &FleetRow) -> (&'static str, &'static str) {
 }
 
 fn what_is_checked(fleet: &Fleet) -> String {
-    sentences::scope(fleet.rows.iter().any(|row| row.report.lacks_drain_check))
+    sentences::scope_of_check_sentence(fleet.rows.iter().any(|row| row.report.lacks_drain_check))
 }
 
 fn capitalized(head: &str) -> String {

@@ -57,9 +57,9 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
             body {
                 main {
                     h1 class=(css_class(Paint::of_headline(report))) { (sections::sign(report)) " " (visible(&headline)) }
-                    p { (sentences::scope(report.lacks_drain_check)) }
+                    p { (sentences::scope_of_check_sentence(report.lacks_drain_check)) }
                     p { (visible(&cluster.join(" · "))) }
-                    @for notice in sections::notices(report) { p class="note newer" { (visible(&notice)) } }
+                    @for notice in sections::notices_below_headline(report) { p class="note newer" { (visible(&notice)) } }
                     nav aria-label="Sections" { @for title in titles { (link_to(title)) " " } }
                     (tables::pools_table(report, &shown))
                     @for it in &sections { (section_html(it, has_checklist)) "\n" }
@@ -67,7 +67,7 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
                     (tables::control_plane_table(report))
                     h2 id=(anchor("Source")) { "Source" }
                     (facts_html(&sections::source_facts(report)))
-                    @for next in sentences::next(report, false) { p class="faint" { (next) } }
+                    @for next in sentences::next_command_hints(report, false) { p class="faint" { (next) } }
                 }
                 @if shown.count > 0 {
                     script { (Html::from_already_escaped_const(SCRIPT)) }
@@ -88,7 +88,7 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
         writeln!(out)?;
         for node in groups.next().into_iter().flat_map(|group| &group.rows) {
             out.write_all(
-                tables::node_row(node, report, &columns, shown.unpooled)
+                tables::node_row(node, report, &columns, shown.no_pool_label)
                     .into_string()
                     .as_bytes(),
             )?;
@@ -214,7 +214,7 @@ fn fact_label_and_html(fact: &Fact<'_>) -> (&'static str, Html) {
 
 fn instruction_html(text: &str) -> Html {
     html! {
-        @for span in markup::spans(text) {
+        @for span in markup::parse_spans(text) {
             @match span {
                 Span::Text(text) => (text),
                 Span::Code(text) => code { (text) },
@@ -227,11 +227,11 @@ fn instruction_html(text: &str) -> Html {
 
 /// A complete list of names, in which all but the first ones are folded.
 fn folded_names(names: &[String]) -> Html {
-    let (first, rest) = names.split_at(sentences::named(names.len(), NAMES));
+    let (first, rest) = names.split_at(sentences::count_of_items_to_list(names.len(), NAMES));
     html! {
         (visible(&first.join(", ")))
         @if !rest.is_empty() {
-            details { summary { "and " (sentences::thousands(rest.len())) " more" } (visible(&rest.join(", "))) }
+            details { summary { "and " (sentences::with_thousands_separators(rest.len())) " more" } (visible(&rest.join(", "))) }
         }
     }
 }

@@ -53,8 +53,8 @@ fn cell_text(value: &Value<'_>) -> String {
     match value {
         Value::Read(text) => visible(text).into_owned(),
         Value::Words(text) | Value::Below(text) => text.clone(),
-        Value::State(state, None) => node_rows::sign(*state).to_owned(),
-        Value::State(state, Some(distances)) => format!("{} {distances}", node_rows::sign(*state)),
+        Value::State(state, None) => node_rows::sign_of_state(*state).to_owned(),
+        Value::State(state, Some(distances)) => format!("{} {distances}", node_rows::sign_of_state(*state)),
         Value::Absent => "-".to_owned(),
     }
 }
@@ -71,8 +71,8 @@ pub(super) fn pools_table(report: &Judgement, shown: &Shown<'_>) -> Html {
                 tbody { @for pool in &pools { (table_row(None, columns.iter().map(|column| column.pool_value(pool, report)))) } }
             }
             ul class="legend" {
-                @for state in node_rows::states(shown.rows()) {
-                    li { span class=(state.name()) { (node_rows::sign(state)) } " " (node_rows::meaning(state)) }
+                @for state in node_rows::distinct_cell_states(shown.rows()) {
+                    li { span class=(state.name()) { (node_rows::sign_of_state(state)) } " " (node_rows::meaning(state)) }
                 }
                 @if let Some(limit) = sentences::stricter_limit(report) { li { (visible(&limit)) } }
                 @if let Some(moving) = node_rows::control_plane_kubelet_legend(shown.rows()) { li { (moving) } }
@@ -111,13 +111,13 @@ pub(super) fn nodes_table(report: &Judgement, shown: &Shown<'_>) -> Html {
     }
 }
 
-pub(super) fn node_row(node: &NodeRow, report: &Judgement, columns: &[Column], unpooled: &str) -> Html {
+pub(super) fn node_row(node: &NodeRow, report: &Judgement, columns: &[Column], no_pool_label: &str) -> Html {
     let kind = if node.is_problem { "problem" } else { "fine" };
     table_row(
         Some(kind),
         columns
             .iter()
-            .map(|column| column.node_value(node, report, unpooled)),
+            .map(|column| column.node_value(node, report, no_pool_label)),
     )
 }
 

@@ -179,7 +179,7 @@ impl<'a> From<&'a Judgement> for Document<'a> {
         let causes: BTreeSet<&str> = judgement.gate_causes().map(report::GateCause::key).collect();
         let report = &judgement.report;
         let checks = judgement.advice().before().iter().flat_map(Task::commands);
-        let warning = sentences::table_warning(judgement).map(|text| Command {
+        let warning = sentences::warning_if_nodes_read_from_table(judgement).map(|text| Command {
             run: format!("# {text}"),
             source: general::CHECK.source,
         });
@@ -247,7 +247,7 @@ impl<'a> From<&'a Judgement> for Document<'a> {
                 .map(|plan| PlanOut::of(plan, &judgement.plan_facts, judgement.advice())),
             platform: platform.as_ref().map(|found| Platform {
                 name: found.platform.name(),
-                detected_from: sentences::detected_from(&found.mark).to_text(),
+                detected_from: sentences::platform_evidence_text(&found.mark).to_text(),
             }),
             findings: LazyList::of(findings, FindingOut::from),
             not_assessed: LazyList::of(not_assessed, |gap| NotAssessed::of(gap, report)),
@@ -310,7 +310,7 @@ impl From<&report::PolicyInForce> for Policy {
             source: source.to_text(),
             detected_from: detected_from
                 .as_ref()
-                .map(|mark| sentences::detected_from(mark).to_text()),
+                .map(|mark| sentences::platform_evidence_text(mark).to_text()),
         }
     }
 }

@@ -176,7 +176,7 @@ impl NotAssessed {
             more_objects,
             verify,
             grant: _,
-        } = sentences::gap_in(gap, report);
+        } = sentences::gap_texts_for_report(gap, report);
         Self {
             capability: capability.name(),
             reason: reason.to_text(),

@@ -369,7 +369,7 @@ impl From<&Reason> for StepReason {
             rule: rule.map(rule_text),
             minor: minor.map(minor_text),
             step,
-            text: sentences::reason(reason).to_text(),
+            text: sentences::step_reason_text(reason).to_text(),
         }
     }
 }
@@ -396,7 +396,7 @@ impl From<&Obstacle> for PlanObstacle {
             hop: hop.map(minor_text),
             node: object.to_text(),
             rule: rule.map(rule_text),
-            detail: sentences::cause(cause, object.as_deref()).to_text(),
+            detail: sentences::why_plan_stops(cause, object.as_deref()).to_text(),
         }
     }
 }

@@ -61,8 +61,8 @@ impl NotChecked {
         Self {
             subject: unchecked.subject(),
             reason: sentences::unchecked(unchecked).to_text(),
-            verify: sentences::unchecked_verify(unchecked, flags).to_text(),
-            grant: sentences::unchecked_grant(unchecked).to_text(),
+            verify: sentences::command_to_check_by_hand(unchecked, flags).to_text(),
+            grant: sentences::commands_to_grant_missing_access(unchecked).to_text(),
         }
     }
 }

@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use crate::ci_commands::has_command;
+use crate::ci_commands::has_ci_runner_command;
 use crate::inventory::version::Minor;
 use crate::render::escape;
 
@@ -17,7 +17,7 @@ impl Serialize for Text {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         // Most texts are names and versions.
         let is_word = !self.0.starts_with(':') && self.0.bytes().all(|byte| matches!(byte, b'$'..=b'~'));
-        if !is_word && (self.0.contains(escape::is_hostile) || has_command(&self.0)) {
+        if !is_word && (self.0.contains(escape::is_hostile) || has_ci_runner_command(&self.0)) {
             serde_saphyr::DoubleQuoted(&self.0).serialize(serializer)
         } else {
             serializer.serialize_str(&self.0)

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::inventory::daemon_set::object_of_pod;
+use crate::inventory::daemon_set::kind_and_name_for_kubectl;
 use crate::inventory::gap::{Capability, Gap};
 use crate::render::node_rows;
 use crate::render::sentences::{self, Pools};
@@ -45,7 +45,10 @@ pub(super) const RISKS: &str = "risks";
 pub(super) const REST: &str = "policy";
 
 /// The cases of a class: a component of the control plane, or one of the names in [`super::cases`].
-pub(super) fn of<'a>(report: &'a Judgement, class: &'a str) -> Box<dyn Iterator<Item = Case> + 'a> {
+pub(super) fn test_cases_of_report<'a>(
+    report: &'a Judgement,
+    class: &'a str,
+) -> Box<dyn Iterator<Item = Case> + 'a> {
     match class {
         VERDICT => {
             let assumed = report
@@ -55,8 +58,8 @@ pub(super) fn of<'a>(report: &'a Judgement, class: &'a str) -> Box<dyn Iterator<
             let excluded = report
                 .excluded
                 .iter()
-                .map(|it| note_case("excluded", sentences::excluded(it)));
-            let accepted = sentences::acceptances(report).into_iter();
+                .map(|it| note_case("excluded", sentences::excluded_nodes_text(it)));
+            let accepted = sentences::lines_of_waivers_in_force(report).into_iter();
             let notes = assumed
                 .chain(excluded)
                 .chain(accepted.map(|line| note_case("waiver", line)));
@@ -113,7 +116,11 @@ fn gate_case(report: &Judgement) -> Case {
     Case {
         name: "gate".to_owned(),
         outcome,
-        output: vec![line, sentences::gate(report), sentences::SCOPE.to_owned()],
+        output: vec![
+            line,
+            sentences::gate_description(report),
+            sentences::SCOPE.to_owned(),
+        ],
         object: None,
     }
 }
@@ -183,7 +190,7 @@ fn instance_case(report: &Report, row: &InstanceRow, findings: &[&FindingRow]) -
             Outcome::Skipped { message }
         },
         output,
-        object: Some(object_of_pod(&row.name)),
+        object: Some(kind_and_name_for_kubectl(&row.name)),
     }
 }
 
@@ -286,10 +293,10 @@ fn hop_case(report: &Report, hop: &PathHop, pools: &Pools<'_>) -> Case {
 }
 
 fn gap_case(report: &Report, gap: &Gap) -> Case {
-    let text = sentences::gap_in(gap, report);
+    let text = sentences::gap_texts_for_report(gap, report);
     let more = (text.more_objects > 0).then(|| sentences::more(text.more_objects, "object"));
     let objects = (!text.objects.is_empty()).then(|| text.objects.join(", "));
-    let message = with_commands(
+    let message = text_with_verify_and_grant_commands(
         [Some(text.reason.clone()), objects, more],
         text.verify,
         text.grant,
@@ -312,11 +319,11 @@ fn gap_case(report: &Report, gap: &Gap) -> Case {
 /// The case for drains that were not checked, although the gate requires that.
 fn unchecked_case(report: &Report, unchecked: &Unchecked) -> Case {
     let name = sentences::risk::unchecked(unchecked);
-    let verify = sentences::risk::unchecked_verify(unchecked, &report.source.kubectl_flags);
-    let grant = sentences::risk::unchecked_grant(unchecked);
+    let verify = sentences::risk::command_to_check_by_hand(unchecked, &report.source.kubectl_flags);
+    let grant = sentences::risk::commands_to_grant_missing_access(unchecked);
     Case {
         outcome: Outcome::NotAssessed {
-            message: with_commands([Some(name.clone())], Some(verify), grant, report),
+            message: text_with_verify_and_grant_commands([Some(name.clone())], Some(verify), grant, report),
         },
         name,
         output: Vec::new(),
@@ -325,14 +332,19 @@ fn unchecked_case(report: &Report, unchecked: &Unchecked) -> Case {
 }
 
 /// What was not read, with the commands that show it and that grant the rights.
-fn with_commands(
+fn text_with_verify_and_grant_commands(
     said: impl IntoIterator<Item = Option<String>>,
     verify: Option<String>,
     grant: Option<String>,
     report: &Report,
 ) -> String {
     let verify = verify.map(|verify| format!("verify: {verify}"));
-    let grant = grant.map(|grant| format!("{} {grant}", sentences::who_grants(&report.source)));
+    let grant = grant.map(|grant| {
+        format!(
+            "{} {grant}",
+            sentences::sentence_above_grant_commands(&report.source)
+        )
+    });
     let parts: Vec<String> = said.into_iter().chain([verify, grant]).flatten().collect();
     parts.join("; ")
 }

@@ -113,7 +113,7 @@ impl Suite<'_> {
         for case in self
             .classes
             .iter()
-            .flat_map(|class| cases::of(self.report, class))
+            .flat_map(|class| cases::test_cases_of_report(self.report, class))
         {
             tests += 1;
             match case.outcome {
@@ -157,7 +157,7 @@ impl Suite<'_> {
         for class in self.classes {
             let class_name = format!("{}: {class}", source.cluster());
             let mut names: HashMap<String, usize> = HashMap::new();
-            for mut case in cases::of(self.report, class) {
+            for mut case in cases::test_cases_of_report(self.report, class) {
                 let seen = names.entry(case.name.clone()).or_default();
                 *seen += 1;
                 if *seen > 1 {

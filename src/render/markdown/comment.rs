@@ -25,7 +25,7 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
         page.write_section(&section);
     }
     page.write_matrix(report, &shown);
-    for next in sentences::next(report, false) {
+    for next in sentences::next_command_hints(report, false) {
         page.write_line(&format!("\n{}", escape_prose(&next)));
     }
     out.write_all(page.0.as_bytes())
@@ -71,13 +71,16 @@ impl Page {
             sections::sign(report),
             escape_prose(&sentences::headline(report))
         ));
-        self.write_line(&format!("{}\n", sentences::scope(report.lacks_drain_check)));
+        self.write_line(&format!(
+            "{}\n",
+            sentences::scope_of_check_sentence(report.lacks_drain_check)
+        ));
         let cluster = sentences::cluster_parts_without_age(report)
             .into_iter()
             .chain(sentences::dump_time(report))
             .chain(shown.shown_count_note());
         self.write_line(&escape_prose(&cluster.collect::<Vec<_>>().join(" · ")));
-        let notices = sections::notices(report);
+        let notices = sections::notices_below_headline(report);
         self.write_list(
             notices
                 .iter()
@@ -104,7 +107,7 @@ impl Page {
             )
         };
         self.write_list(pools.iter().map(row), "pool");
-        let signs = node_rows::states(shown.rows())
+        let signs = node_rows::distinct_cell_states(shown.rows())
             .map(|state| format!("{} {}", state_sign(state), node_rows::meaning(state)));
         let signs = signs.chain(sentences::stricter_limit(report).map(|limit| escape_prose(&limit)));
         self.write_line(&format!("\n{}", signs.collect::<Vec<_>>().join(", ")));
@@ -179,7 +182,7 @@ impl Page {
                 table_row(
                     columns
                         .iter()
-                        .map(|column| cell_markdown(column.node_value(row, report, shown.unpooled))),
+                        .map(|column| cell_markdown(column.node_value(row, report, shown.no_pool_label))),
                 )
             };
             group
@@ -234,7 +237,7 @@ fn cell_markdown(value: Value<'_>) -> String {
 const fn state_sign(state: CellState) -> &'static str {
     match state {
         CellState::Behind => "❌",
-        state => node_rows::sign(state),
+        state => node_rows::sign_of_state(state),
     }
 }
 

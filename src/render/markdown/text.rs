@@ -11,7 +11,7 @@ pub(super) const NAMES: usize = 10;
 pub(in crate::render) fn names_in_code_spans(names: &[String]) -> String {
     let shown: Vec<String> = names
         .iter()
-        .take(sentences::named(names.len(), NAMES))
+        .take(sentences::count_of_items_to_list(names.len(), NAMES))
         .map(|name| code_span(name))
         .collect();
     sentences::list(shown.iter().map(AsRef::as_ref), names.len())

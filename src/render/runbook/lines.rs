@@ -97,9 +97,9 @@ pub(super) fn write_checkbox(markdown: &str, out: &mut dyn Write) -> io::Result<
 }
 
 /// Writes a checkbox whose text is the beginning of these parts, up to a list or a block, and the rest below it.
-pub(super) fn write_checkbox_with_parts(all: &[Part], out: &mut dyn Write) -> io::Result<()> {
-    let [Part::Instruction(lines), rest @ ..] = all else {
-        return write_parts(all, out);
+pub(super) fn write_checkbox_with_parts(all_parts: &[Part], out: &mut dyn Write) -> io::Result<()> {
+    let [Part::Instruction(lines), rest @ ..] = all_parts else {
+        return write_parts(all_parts, out);
     };
     let (lead, list) = lines.split_at(lines.iter().take_while(|it| !it.starts_with("- ")).count());
     write_checkbox(&lead.join(" "), out)?;

@@ -44,16 +44,18 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
         write_paragraph(
             &format!(
                 "**{}.**",
-                escape_sentence(&capitalized(&sentences::obstacle(obstacle)))
+                escape_sentence(&capitalized(&sentences::obstacle_text(obstacle)))
             ),
             out,
         )?;
     }
-    if let Some(outrun) = &judgement.plan_facts.outrun {
-        let outrun = sentences::outrun(outrun, &Pools::new(&judgement.nodes));
-        write_paragraph(&format!("**{}**", escape_sentence(&outrun)), out)?;
+    if let Some(lagging) = &judgement.plan_facts.outrun {
+        let warning = sentences::lagging_nodes_warning(lagging, &Pools::new(&judgement.nodes));
+        write_paragraph(&format!("**{}**", escape_sentence(&warning)), out)?;
     }
-    if let Some(line) = sentences::may_stay(&judgement.plan_facts, &Pools::new(&judgement.nodes)) {
+    if let Some(line) =
+        sentences::note_on_optional_node_upgrades(&judgement.plan_facts, &Pools::new(&judgement.nodes))
+    {
         write_paragraph(&escape_sentence(&line), out)?;
     }
     let plan = plan.filter(|plan| !plan.steps.is_empty());
@@ -106,8 +108,8 @@ fn status_lines(judgement: &Judgement) -> Vec<String> {
     };
     lines.extend(sentences::postponed_nodes_note(judgement));
     lines.extend(judgement.assumed.iter().map(sentences::assumed));
-    lines.extend(judgement.excluded.iter().map(sentences::excluded));
-    lines.extend(sentences::acceptances(judgement));
+    lines.extend(judgement.excluded.iter().map(sentences::excluded_nodes_text));
+    lines.extend(sentences::lines_of_waivers_in_force(judgement));
     lines
 }
 
@@ -182,7 +184,7 @@ fn summary_line(judgement: &Judgement) -> String {
         let more = sentences::more(replaced_by_platform, &format!("node {noun}"));
         facts.push(format!("{more} by the platform"));
     }
-    facts.extend(sentences::possible_moves(judgement, plan));
+    facts.extend(sentences::possible_extra_node_upgrades(judgement, plan));
     if let Some(least) = plan.lower_bound.filter(|_| !plan.proved) {
         facts.push(format!(
             "not proved to be the fewest: at least {}",
@@ -228,7 +230,7 @@ fn why_no_steps(judgement: &Judgement) -> String {
         (Some(why), _) => format!("{}.", capitalized(why)),
 
         (None, Outcome::NoGoal) if judgement.target.is_none() => {
-            let hint = match sentences::repair_flags(judgement) {
+            let hint = match sentences::flags_for_repair_plan(judgement) {
                 Some(flags) => format!("To plan the repair, add {flags}"),
                 None => "For the next minor version, add --target next".to_owned(),
             };
@@ -278,7 +280,7 @@ fn write_before_you_start(judgement: &Judgement, access: &Access, out: &mut dyn 
         "Before you start"
     };
     writeln!(out, "\n## {heading}")?;
-    if let Some(warning) = sentences::table_warning(judgement) {
+    if let Some(warning) = sentences::warning_if_nodes_read_from_table(judgement) {
         write_checkbox(warning, out)?;
     }
     let mut variables: Vec<Variable> = access.variables(Use::Kubectl).collect();
@@ -307,8 +309,8 @@ fn write_before_you_start(judgement: &Judgement, access: &Access, out: &mut dyn 
             &escape_sentence(&capitalized(&sentences::risk::unchecked(own))),
             out,
         )?;
-        let verify = sentences::risk::unchecked_verify(own, flags);
-        let grant = sentences::risk::unchecked_grant(own);
+        let verify = sentences::risk::command_to_check_by_hand(own, flags);
+        let grant = sentences::risk::commands_to_grant_missing_access(own);
         write_verify_and_grant((Some(verify), grant), &judgement.source, access, out)?;
     }
     advice.before().iter().try_for_each(|task| write_task(task, out))
@@ -321,9 +323,11 @@ fn write_verify_and_grant(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let block = |command: String| Part::Block(access.block(&command));
-    let who = grant
-        .as_ref()
-        .map(|_| Part::Instruction(vec![escape_sentence(&sentences::who_grants(source))]));
+    let who = grant.as_ref().map(|_| {
+        Part::Instruction(vec![escape_sentence(&sentences::sentence_above_grant_commands(
+            source,
+        ))])
+    });
     let parts: Vec<Part> = [verify.map(block), who, grant.map(block)]
         .into_iter()
         .flatten()
@@ -352,7 +356,12 @@ fn write_nodes_missing_from_rollout(judgement: &Judgement, out: &mut dyn Write) 
         let Evidence::LeftBehind(left) = &finding.evidence else {
             continue;
         };
-        let is_awaited = |node: &String| judgement.rest.as_ref().is_some_and(|rest| rest.includes(node));
+        let is_awaited = |node: &String| {
+            judgement
+                .rest
+                .as_ref()
+                .is_some_and(|rest| rest.goal_includes_node(node))
+        };
         let remedy = if finding.nodes.iter().any(is_awaited) {
             "Add these nodes to the rollout: this runbook waits for them too."
         } else {
@@ -453,7 +462,7 @@ fn write_afterwards(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> 
             escape_sentence(&nodes)
         ));
     }
-    let remaining = sentences::remaining(&plan.remaining, NAMES).into_iter();
+    let remaining = sentences::remaining_violation_lines(&plan.remaining, NAMES).into_iter();
     rest.extend(remaining.map(|line| format!("Still out of policy: {}.", escape_sentence(&line))));
     if rest.is_empty() && advice.afterwards().is_empty() {
         return Ok(());

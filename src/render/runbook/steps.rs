@@ -29,7 +29,7 @@ pub(super) fn write(
     access: &Access,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let (all, unpooled) = (judgement.advice(), node_rows::unpooled(&judgement.nodes));
+    let (all, no_pool_label) = (judgement.advice(), node_rows::no_pool_label(&judgement.nodes));
     let steps = || plan.steps.iter().zip(all.all_steps());
     for (step, advice) in steps().filter(|(_, advice)| advice.part_of().is_none()) {
         writeln!(
@@ -59,7 +59,7 @@ pub(super) fn write(
                 .collect();
             let mut parts = task.parts().to_vec();
             let own = take_title_from_parts(task, &mut parts)
-                .unwrap_or_else(|| task_title((step, advice), task, unpooled));
+                .unwrap_or_else(|| task_title((step, advice), task, no_pool_label));
             let title = if remedied.is_empty() {
                 own
             } else {
@@ -142,7 +142,7 @@ pub(super) fn write_risk(
     {
         lines::write_wrapped("  ", "  ", &escape_sentence(&stop), out)?;
     }
-    let verify = sentences::risk::verify(risk, &access.kubectl_flags());
+    let verify = sentences::risk::command_to_verify_risk(risk, &access.kubectl_flags());
     verify
         .iter()
         .try_for_each(|command| lines::write_shell_block(&access.block(command), out))
@@ -201,7 +201,7 @@ fn write_side_effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> 
         )?;
     }
     let is_final = advice.is_final()
-        || advice.without_downgrade().is_some()
+        || advice.platform_not_supporting_rollback().is_some()
         || matches!(step.going_back, Some(GoingBack::NotPossible { .. }));
     match rollback_cost(step, advice) {
         Some(cost) if is_final => write_paragraph(&format!("**This step {cost}.**"), out)?,
@@ -224,11 +224,11 @@ fn write_side_effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> 
 }
 
 /// The title of a task's checkbox: its subject, versions and deadline.
-fn task_title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> String {
+fn task_title((step, advice): (&Step, &StepAdvice), task: &Task, no_pool_label: &str) -> String {
     let subject = match (task.subject(), task.pool()) {
         (Subject::Cluster | Subject::ControlPlane, _) => "Control plane".to_owned(),
         (Subject::Node(name), _) => format!("Node {name}"),
-        (Subject::Pool, name) => format!("Pool {}", name.unwrap_or(unpooled)),
+        (Subject::Pool, name) => format!("Pool {}", name.unwrap_or(no_pool_label)),
         (Subject::Pools(_), _) => "Nodes".to_owned(),
         (Subject::Workload(name), _) => capitalized(name),
         (Subject::Component(name), _) => (*name).to_owned(),

@@ -65,12 +65,12 @@ fn run_properties(report: &Judgement) -> serde_json::Value {
         "policy": report.policy.name,
         "serverVersion": report.server_version,
         "summary": visible(&sentences::verdict_line(report)),
-        "gate": visible(&sentences::gate(report)),
+        "gate": visible(&sentences::gate_description(report)),
         "gateCauses": report.gate_causes().map(|it| visible(it.key())).collect::<std::collections::BTreeSet<_>>(),
         "scope": sentences::SCOPE,
         "assumed": report.assumed.iter().map(|assumed| visible(&sentences::assumed(assumed)).into_owned()).collect::<Vec<_>>(),
-        "accepted": sentences::acceptances(report).iter().map(|line| visible(line).into_owned()).collect::<Vec<_>>(),
-        "excluded": report.excluded.iter().map(|excluded| visible(&sentences::excluded(excluded)).into_owned()).collect::<Vec<_>>(),
+        "accepted": sentences::lines_of_waivers_in_force(report).iter().map(|line| visible(line).into_owned()).collect::<Vec<_>>(),
+        "excluded": report.excluded.iter().map(|excluded| visible(&sentences::excluded_nodes_text(excluded)).into_owned()).collect::<Vec<_>>(),
     })
 }
 
@@ -80,7 +80,7 @@ fn rule_descriptor(rule: &Rule) -> Descriptor {
         id: rule.key(),
         short_description: message_text(rule.what),
         full_description: message_text(rule.why),
-        help: message_text(&format!("{} {}", sentences::allowed(rule), rule.remedy)),
+        help: message_text(&format!("{} {}", sentences::allowed_skew_text(rule), rule.remedy)),
         help_uri: rule.source,
         default_configuration: Configuration {
             level: level_of_severity(heaviest),
@@ -111,9 +111,12 @@ fn other_gate_cause_notifications(report: &Judgement, locator: &Locator<'_>) -> 
             Some(with_full_stop(&sentences::whole_headline(report)).into_owned())
         }
         GateCause::Drains(unchecked) => {
-            let verify = sentences::risk::unchecked_verify(unchecked, &report.source.kubectl_flags);
-            let commands =
-                verify_and_grant_text(Some(verify), sentences::risk::unchecked_grant(unchecked), report);
+            let verify = sentences::risk::command_to_check_by_hand(unchecked, &report.source.kubectl_flags);
+            let commands = verify_and_grant_text(
+                Some(verify),
+                sentences::risk::commands_to_grant_missing_access(unchecked),
+                report,
+            );
             Some(format!(
                 "{}{commands}",
                 with_full_stop(&sentences::risk::unchecked(unchecked))
@@ -143,11 +146,14 @@ fn gap_notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notifi
         more_objects,
         verify,
         grant,
-    } = sentences::gap_in(gap, report);
+    } = sentences::gap_texts_for_report(gap, report);
     let commands = verify_and_grant_text(verify, grant, report);
     let shown = objects
         .iter()
-        .take(sentences::named(objects.len() + more_objects, NAMES))
+        .take(sentences::count_of_items_to_list(
+            objects.len() + more_objects,
+            NAMES,
+        ))
         .map(String::as_str);
     let shown = match objects.len() + more_objects {
         0 => String::new(),
@@ -166,6 +172,11 @@ fn gap_notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notifi
 /// The end of a message about what was not read: the commands that verify it by hand and that grant access.
 fn verify_and_grant_text(verify: Option<String>, grant: Option<String>, report: &Report) -> String {
     let verify = verify.map(|verify| format!(" Verify: {verify}"));
-    let grant = grant.map(|grant| format!(" {} {grant}", sentences::who_grants(&report.source)));
+    let grant = grant.map(|grant| {
+        format!(
+            " {} {grant}",
+            sentences::sentence_above_grant_commands(&report.source)
+        )
+    });
     verify.into_iter().chain(grant).collect()
 }

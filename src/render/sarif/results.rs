@@ -10,7 +10,7 @@ use super::locate::Locator;
 use super::model::{Fingerprints, NAMES, SarifResult, level_of_severity, message_text, with_full_stop};
 use super::waivers;
 use crate::inventory::component::Component;
-use crate::inventory::daemon_set::object_of_pod;
+use crate::inventory::daemon_set::kind_and_name_for_kubectl;
 use crate::policy::evidence::{Evidence, Subject};
 use crate::policy::rules;
 use crate::render::escape::visible;
@@ -90,7 +90,7 @@ pub(super) fn all_results<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -
         .map(|(place, findings)| Found::Findings(place, findings));
     let results: Vec<Found<'a>> = results.chain(report.risks().iter().map(Found::Risk)).collect();
     // SARIF wants the list of suppressions in all results of a run, or in none.
-    let has_waivers = sentences::in_force(report).next().is_some();
+    let has_waivers = sentences::waivers_in_force(report).next().is_some();
     LazyList::from_owned(results, move |found| {
         let (place, findings) = match found {
             Found::Findings(place, findings) => (place, findings),
@@ -253,7 +253,7 @@ fn objects_to_locate(findings: &[&FindingRow], nodes: &BTreeSet<&String>) -> Vec
         _ => Vec::new(),
     });
     let pods = subjects.filter_map(|subject| match subject {
-        Subject::Instance { name, .. } => Some(object_of_pod(name)),
+        Subject::Instance { name, .. } => Some(kind_and_name_for_kubectl(name)),
         Subject::Node(_) => None,
     });
     pods.chain(nodes.iter().map(|node| format!("node/{node}")))

@@ -28,7 +28,7 @@ fn distinct_suppressions(waivers: &[&Accepted]) -> Vec<Suppression> {
     let mut seen = BTreeSet::new();
     let texts = waivers
         .iter()
-        .map(|it| visible(&sentences::acceptance(it)).into_owned());
+        .map(|it| visible(&sentences::waiver_line(it)).into_owned());
     texts
         .filter(|text| seen.insert(text.clone()))
         .map(|justification| Suppression {
@@ -44,7 +44,7 @@ pub(super) fn expired_waivers_text<'a>(
     report: &Judgement,
     causes: impl Iterator<Item = GateCause<'a>>,
 ) -> String {
-    let ended = sentences::run_out(report, causes);
+    let ended = sentences::expired_waiver_sentences(report, causes);
     if ended.is_empty() {
         String::new()
     } else {

@@ -32,7 +32,7 @@ impl<'a> Context<'a, '_> {
             run.chunks(if is_merged { run.len() } else { 1 })
         });
         let items: Vec<Item<'_>> = runs.map(|run| self.finding_item(run)).collect();
-        let mut notes: Vec<Note> = sentences::acceptances(report)
+        let mut notes: Vec<Note> = sentences::lines_of_waivers_in_force(report)
             .into_iter()
             .map(Note::from)
             .collect();
@@ -181,7 +181,7 @@ impl<'a> Context<'a, '_> {
         let mut facts = Vec::new();
         if !self.depth.is_brief() {
             facts.push(Fact::Text("fix", sentences::risk::remediation(risk)));
-            let verify = sentences::risk::verify(risk, &self.report.source.kubectl_flags);
+            let verify = sentences::risk::command_to_verify_risk(risk, &self.report.source.kubectl_flags);
             facts.extend(verify.map(|command| Fact::Command("verify", command.into())));
             facts.extend(
                 risk.citations()
@@ -201,10 +201,10 @@ impl<'a> Context<'a, '_> {
         let flags = &self.report.source.kubectl_flags;
         let verify = Fact::Command(
             "verify",
-            sentences::risk::unchecked_verify(unchecked, flags).into(),
+            sentences::risk::command_to_check_by_hand(unchecked, flags).into(),
         );
         let facts = [verify].into_iter().chain(grant_facts(
-            sentences::risk::unchecked_grant(unchecked),
+            sentences::risk::commands_to_grant_missing_access(unchecked),
             &self.report.source,
         ));
         let is_required = self.report.is_required(unchecked);
@@ -246,7 +246,7 @@ impl<'a> Context<'a, '_> {
 
     fn gap_item(&self, gap: &Gap) -> Item<'a> {
         let source = &self.report.source;
-        let text = sentences::gap_in(gap, self.report);
+        let text = sentences::gap_texts_for_report(gap, self.report);
         let mark = if gap.required {
             Mark::Required
         } else {
@@ -293,7 +293,7 @@ impl<'a> Context<'a, '_> {
 fn grant_facts<'a>(commands: Option<String>, source: &Source) -> impl Iterator<Item = Fact<'a>> {
     commands.into_iter().flat_map(|commands| {
         [
-            Fact::Text("fix", sentences::who_grants(source)),
+            Fact::Text("fix", sentences::sentence_above_grant_commands(source)),
             Fact::Command("grant", commands.into()),
         ]
     })

@@ -196,11 +196,11 @@ pub(crate) fn sign(report: &Judgement) -> &'static str {
 
 /// What a document says below its first line: that the cluster is not the real one, which drains were not checked,
 /// what decided the gate, and what to do after STOP.
-pub(super) fn notices(report: &Judgement) -> Vec<String> {
+pub(super) fn notices_below_headline(report: &Judgement) -> Vec<String> {
     let mut notices = sentences::first_lines(report).1;
     notices.extend(sentences::impossible_assumptions(report));
     notices.extend(report.assumed.iter().map(sentences::assumed));
-    notices.extend(report.excluded.iter().map(sentences::excluded));
+    notices.extend(report.excluded.iter().map(sentences::excluded_nodes_text));
     notices.extend(sentences::drains_outside_plan(report).map(str::to_owned));
     notices.extend(sentences::gate_outcome(report));
     let what_to_do = sentences::preflight::advice_after_stop(report);
@@ -227,8 +227,8 @@ pub(super) fn source_facts(report: &Judgement) -> Vec<Fact<'_>> {
         .into_iter()
         .flatten();
     let detected = report.policy.detected_from.as_ref();
-    let detected =
-        detected.map_or_default(|from| format!(", detected from {}", sentences::detected_from(from)));
+    let detected = detected
+        .map_or_default(|from| format!(", detected from {}", sentences::platform_evidence_text(from)));
     let skipped = (source.skipped > 0).then(|| {
         format!(
             "{} without a Kubernetes object",
@@ -247,7 +247,7 @@ pub(super) fn source_facts(report: &Judgement) -> Vec<Fact<'_>> {
         text("kubectl", kubectl.map(|raw| sentences::version(raw).to_owned())),
         text("policy", Some(format!("{}{detected}", report.policy.name))),
         Some(Fact::Link("source", &report.policy.source)),
-        text("gate", Some(sentences::exit_code(report))),
+        text("gate", Some(sentences::exit_code_explanation(report))),
     ];
     facts.into_iter().flatten().collect()
 }

@@ -40,7 +40,7 @@ impl<'a> Context<'a, '_> {
             let mut warnings: Vec<String> = plan
                 .steps
                 .iter()
-                .flat_map(|step| sentences::hop_warnings(self.report, step))
+                .flat_map(|step| sentences::control_plane_upgrade_warnings(self.report, step))
                 .collect();
             warnings.dedup();
             summary.extend(
@@ -164,7 +164,7 @@ impl<'a> Context<'a, '_> {
     }
 
     fn possible_extra_upgrades(&self, plan: &Plan) -> impl Iterator<Item = Part> {
-        sentences::possible_moves(self.report, plan).map(|more| format!("· {more}").into())
+        sentences::possible_extra_node_upgrades(self.report, plan).map(|more| format!("· {more}").into())
     }
 
     /// The section "Before you start": the variables that the commands need, and the runbook's checklist.
@@ -179,8 +179,9 @@ impl<'a> Context<'a, '_> {
             let name = it.unsafe_name().map(|name| Fact::Text("name", name.to_owned()));
             [set].into_iter().chain(name)
         });
-        let warning = sentences::table_warning(self.report).map(|it| Fact::Instruction("do", it.to_owned()));
-        let tasks = facts_of_tasks(advice.before(), self.shown.unpooled);
+        let warning = sentences::warning_if_nodes_read_from_table(self.report)
+            .map(|it| Fact::Instruction("do", it.to_owned()));
+        let tasks = facts_of_tasks(advice.before(), self.shown.no_pool_label);
         self.checklist_section(BEFORE, warning.into_iter().chain(variables).chain(tasks))
     }
 
@@ -188,7 +189,7 @@ impl<'a> Context<'a, '_> {
     pub(super) fn afterwards_section(&self) -> Option<Section<'a>> {
         self.checklist_section(
             "Afterwards",
-            facts_of_tasks(self.last_tasks(), self.shown.unpooled),
+            facts_of_tasks(self.last_tasks(), self.shown.no_pool_label),
         )
     }
 
@@ -293,7 +294,7 @@ impl<'a> Context<'a, '_> {
             facts.extend(cost.map(|cost| Fact::Text("rollback", cost)));
             facts.extend(facts_of_tasks(
                 advice.map_or(&[][..], StepAdvice::tasks),
-                self.shown.unpooled,
+                self.shown.no_pool_label,
             ));
             let recovery = advice.iter().flat_map(|it| it.recovery());
             facts.extend(recovery.map(|line| Fact::Instruction("if", line.clone())));
@@ -307,12 +308,19 @@ impl<'a> Context<'a, '_> {
             text,
             paint: Some(Paint::Bad),
         };
-        let mut notes: Vec<Note> = plan.obstacle.iter().map(sentences::obstacle).map(bad).collect();
-        let remaining = sentences::remaining(&plan.remaining, NAMES).into_iter();
+        let mut notes: Vec<Note> = plan
+            .obstacle
+            .iter()
+            .map(sentences::obstacle_text)
+            .map(bad)
+            .collect();
+        let remaining = sentences::remaining_violation_lines(&plan.remaining, NAMES).into_iter();
         notes.extend(remaining.map(|text| bad(format!("Still out of policy afterwards: {text}"))));
-        let outrun = self.report.plan_facts.nodes_harmed_by_lag();
-        notes.extend(outrun.map(|it| Note::from(sentences::outrun(it, &self.pools))));
-        notes.extend(sentences::may_stay(&self.report.plan_facts, &self.pools).map(Note::from));
+        let harmed = self.report.plan_facts.nodes_harmed_by_lag();
+        notes.extend(harmed.map(|it| Note::from(sentences::lagging_nodes_warning(it, &self.pools))));
+        notes.extend(
+            sentences::note_on_optional_node_upgrades(&self.report.plan_facts, &self.pools).map(Note::from),
+        );
         notes.extend(sentences::postponed_nodes_note(self.report).map(Note::from));
         let unplanned = self.shown.covered_nodes(&plan.unplanned);
         if !unplanned.is_empty() {
@@ -346,22 +354,25 @@ impl<'a> Context<'a, '_> {
 }
 
 /// The checkboxes of the runbook as facts. Consecutive tasks with the same source name it once.
-fn facts_of_tasks<'a>(tasks: &'a [Task], unpooled: &'static str) -> impl Iterator<Item = Fact<'a>> {
+fn facts_of_tasks<'a>(tasks: &'a [Task], no_pool_label: &'static str) -> impl Iterator<Item = Fact<'a>> {
     tasks
         .chunk_by(|a, b| a.source() == b.source())
         .flat_map(move |run| {
             let source = Some(run[0].source()).filter(|source| !source.is_empty());
             run.iter()
-                .flat_map(move |own| facts_of_task(own, unpooled))
+                .flat_map(move |own| facts_of_task(own, no_pool_label))
                 .chain(source.map(|source| Fact::Link("source", source)))
         })
 }
 
 /// What a checkbox is about, and its instructions and commands.
-fn facts_of_task<'a>(task: &'a Task, unpooled: &str) -> impl Iterator<Item = Fact<'a>> + use<'a> {
+fn facts_of_task<'a>(task: &'a Task, no_pool_label: &str) -> impl Iterator<Item = Fact<'a>> + use<'a> {
     let subject = match task.subject() {
         Subject::Node(name) => Some(Fact::Subject("node", name.clone())),
-        Subject::Pool => Some(Fact::Subject("pool", task.pool().unwrap_or(unpooled).to_owned())),
+        Subject::Pool => Some(Fact::Subject(
+            "pool",
+            task.pool().unwrap_or(no_pool_label).to_owned(),
+        )),
         _ => None,
     };
     let parts = task.parts().iter().flat_map(|part| match part {

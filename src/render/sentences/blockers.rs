@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use foldhash::HashSet;
 
-use super::numbers::{and, count, named, names};
+use super::numbers::{count, count_of_items_to_list, join_with_and, names};
 use super::pools::Pools;
 use super::under_way::is_about_today;
 use crate::inventory::Workload;
@@ -223,14 +223,14 @@ impl<'a> Blockers<'a> {
             _ => "the kube-proxy DaemonSet".to_owned(),
         });
         let parts: Vec<String> = [nodes, static_pods, workloads].into_iter().flatten().collect();
-        let is_plural = parts.len() > 1 || self.workloads.len() > 1 || pools.are_several(&self.nodes);
+        let is_plural = parts.len() > 1 || self.workloads.len() > 1 || pools.is_phrase_plural(&self.nodes);
         // The phrase for several pools has an "and" of its own.
-        let is_nested = pools.are_several(&self.nodes);
+        let is_nested = pools.is_phrase_plural(&self.nodes);
         (
             if is_nested {
                 parts.join(", and ")
             } else {
-                and(&parts)
+                join_with_and(&parts)
             },
             is_plural,
         )
@@ -243,15 +243,15 @@ impl<'a> Blockers<'a> {
             (nodes > 0).then(|| count(nodes, "node")),
             (!self.workloads.is_empty()).then(|| "kube-proxy".to_owned()),
         ];
-        and(&parts.into_iter().flatten().collect::<Vec<_>>())
+        join_with_and(&parts.into_iter().flatten().collect::<Vec<_>>())
     }
 
     /// The blockers as a list with labels: "pools gpu, kafka; kube-proxy".
-    pub(super) fn labelled(&self, pools: &Pools<'_>) -> String {
+    pub(super) fn labelled_names(&self, pools: &Pools<'_>) -> String {
         let parts = [
-            (!self.nodes.is_empty()).then(|| pools.labelled(&self.nodes)),
+            (!self.nodes.is_empty()).then(|| pools.labelled_names(&self.nodes)),
             (!self.static_pods.is_empty())
-                .then(|| format!("kube-proxy on {}", pools.labelled(&self.static_pods))),
+                .then(|| format!("kube-proxy on {}", pools.labelled_names(&self.static_pods))),
             (!self.workloads.is_empty()).then(|| "kube-proxy".to_owned()),
         ];
         parts.into_iter().flatten().collect::<Vec<_>>().join("; ")
@@ -278,7 +278,7 @@ impl<'a> Blockers<'a> {
         let known: HashSet<&str> = pools.pools_and_other_nodes(&before).into_iter().collect();
         let mut groups = pools.pools_and_other_nodes(&nodes);
         groups.retain(|group| !known.contains(group));
-        let mut said: Vec<String> = if named(groups.len(), at_most) == groups.len() {
+        let mut said: Vec<String> = if count_of_items_to_list(groups.len(), at_most) == groups.len() {
             groups.into_iter().map(str::to_owned).collect()
         } else {
             vec![names(&groups, at_most)]

@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use super::numbers::{age, count, names};
+use super::numbers::{age_phrase, count, names};
 use crate::inventory::component::{Component, InstanceSource};
 use crate::inventory::platform::Mark;
 use crate::inventory::release::Release;
@@ -29,11 +29,11 @@ pub fn cluster(source: &Source) -> String {
 }
 
 /// The second line of a report: "prod-eu · EKS · control plane 1.35.3 · 14 nodes".
-pub(crate) fn cluster_parts(report: &Report) -> Vec<String> {
+pub(crate) fn cluster_summary_parts(report: &Report) -> Vec<String> {
     let taken = report
         .source
         .age_seconds
-        .map(|seconds| format!("taken {}", age(seconds)));
+        .map(|seconds| format!("taken {}", age_phrase(seconds)));
     cluster_parts_without_age(report)
         .into_iter()
         .chain(taken)
@@ -51,7 +51,7 @@ pub(in crate::render) fn read_time(report: &Judgement) -> Option<String> {
     Some(format!("read {}", report.read_at.0?.strftime(TIME)))
 }
 
-/// The parts of a report's second line ([`cluster_parts`]) without the age of a dump.
+/// The parts of a report's second line ([`cluster_summary_parts`]) without the age of a dump.
 pub(in crate::render) fn cluster_parts_without_age(report: &Report) -> Vec<String> {
     let (source, control_plane) = (&report.source, &report.control_plane);
     let platform = report.platform.as_ref().map(|found| found.platform);
@@ -72,7 +72,7 @@ pub(in crate::render) fn cluster_parts_without_age(report: &Report) -> Vec<Strin
     };
     let parts = [
         Some(short_cluster_name(source)),
-        report.advised().known_title().map(str::to_owned),
+        report.platform_for_advice().known_title().map(str::to_owned),
         version.map(|version| format!("control plane {version}")),
         (!report.nodes.is_empty()).then(|| count(report.nodes.len(), "node")),
         policy,
@@ -130,7 +130,7 @@ fn short_cluster_name(source: &Source) -> String {
 }
 
 /// The evidence from which the platform was detected, in words: "the label … of node …".
-pub(crate) fn detected_from(mark: &Mark) -> String {
+pub(crate) fn platform_evidence_text(mark: &Mark) -> String {
     match mark {
         Mark::ServerVersion(version) => format!("the server version {version}"),
         Mark::KubeletVersion { version, node } => format!("the kubelet version {version} of node {node}"),

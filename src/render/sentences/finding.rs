@@ -1,7 +1,7 @@
 //! Writes the texts of a finding from its evidence: the title, the numbers with the broken limit, and the remedy.
 
 use super::cluster::span;
-use super::numbers::{and, count, names, of, thousands};
+use super::numbers::{count, join_with_and, names, of, with_thousands_separators};
 use super::rollback;
 use super::subjects::{NAMES, count_affected, join_with_semicolons, subject_names};
 use crate::inventory::component::Component;
@@ -139,7 +139,7 @@ pub fn title(evidence: &Evidence) -> String {
                 (true, 1) => "it blocks".to_owned(),
                 (true, _) => "they block".to_owned(),
                 (false, 1) => "1 of them blocks".to_owned(),
-                (false, _) => format!("{} of them block", thousands(first)),
+                (false, _) => format!("{} of them block", with_thousands_separators(first)),
             };
             format!(
                 "{} {are} below {} and not in the rollout; {who} {minor}",
@@ -161,7 +161,7 @@ pub fn title(evidence: &Evidence) -> String {
         Evidence::MustGoFirst(first) => rollback::must_go_first_title(first),
         Evidence::TooCompatible(found) => rollback::min_compatibility_title(found),
         Evidence::TooFarBack(found) => rollback::too_far_title(found),
-        Evidence::PlatformOffer(offer) => rollback::offer_title(offer),
+        Evidence::PlatformOffer(offer) => rollback::rollback_offer_title(offer),
     }
 }
 
@@ -274,7 +274,7 @@ pub fn detail(evidence: &Evidence) -> String {
         Evidence::MustGoFirst(first) => rollback::must_go_first_detail(first),
         Evidence::TooCompatible(found) => rollback::min_compatibility_detail(found),
         Evidence::TooFarBack(found) => rollback::too_far_detail(found),
-        Evidence::PlatformOffer(offer) => rollback::offer_detail(offer),
+        Evidence::PlatformOffer(offer) => rollback::rollback_offer_detail(offer),
     }
 }
 
@@ -345,8 +345,8 @@ pub(crate) fn reasons(
 
 /// What to do: the rule's own remedy, or a more precise one if the evidence has the minors.
 pub fn remedy(rule: &Rule, evidence: &Evidence) -> String {
-    if let Some(chosen) = evidence.chosen() {
-        return chosen.remedy.to_owned();
+    if let Some(terms_if_version_chosen_by_platform) = evidence.terms_if_version_chosen_by_platform() {
+        return terms_if_version_chosen_by_platform.remedy.to_owned();
     }
     match evidence {
         Evidence::Behind(behind) => {
@@ -463,7 +463,7 @@ fn remedy_with_deadline(behind: &Behind) -> Option<String> {
                 let minors = span(minors.first().copied(), minors.last().copied()).unwrap_or_default();
                 format!("{} (those at {minors})", deadline(*first))
             });
-            and(&own.collect::<Vec<_>>())
+            join_with_and(&own.collect::<Vec<_>>())
         }
     };
     Some(match behind.component {

@@ -23,7 +23,7 @@ pub(crate) fn first_lines(report: &Judgement) -> (String, Vec<String>) {
 
 /// The first line with all names, for a place that has nothing below it.
 pub(in crate::render) fn whole_headline(report: &Judgement) -> String {
-    choose_first_line(report).whole()
+    choose_first_line(report).unshortened_text()
 }
 
 fn choose_first_line(report: &Judgement) -> Line {
@@ -34,7 +34,10 @@ fn choose_first_line(report: &Judgement) -> Line {
         None => headline_for_today(report, &pools),
     });
     let risks = report.risks();
-    if risks.iter().all(|it| line.mentions(&risk::mention(it))) {
+    if risks
+        .iter()
+        .all(|it| line.mentions(&risk::title_without_first_letter(it)))
+    {
         line
     } else {
         line.with_ending(&format!(" · {}", count(risks.len(), "risk")))

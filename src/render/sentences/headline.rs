@@ -6,12 +6,12 @@ use super::cluster::span;
 use super::finding::title;
 use super::gap::gap_headline;
 use super::line::{Clause, Line};
-use super::numbers::{and, count, thousands};
+use super::numbers::{count, join_with_and, with_thousands_separators};
 use super::objections;
 use super::plan::platform_and_verb;
-use super::pools::{Pools, few};
+use super::pools::{Pools, join_first_few_names};
 use super::rest::{nodes_below_goal, pending_patch_status};
-use super::rollback::offer_title;
+use super::rollback::rollback_offer_title;
 use super::under_way::UnderWay;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Capability, Gap, GapReason, WhyUnread};
@@ -51,9 +51,13 @@ pub(super) fn headline_for_target(report: &Judgement, target: &TargetAsked, pool
     if let Some(free) = last_unblocked_minor(report).filter(|_| report.assumed.is_empty()) {
         head = format!("{head}, free up to {free}");
     }
-    let buts: Vec<Clause> = out_today(report, pools)
+    let buts: Vec<Clause> = out_of_policy_today_clause(report, pools)
         .into_iter()
-        .chain(report.refused_rollback().map(|offer| offer_title(offer).into()))
+        .chain(
+            report
+                .refused_rollback()
+                .map(|offer| rollback_offer_title(offer).into()),
+        )
         .collect();
     let plain = || Line::new(format!("{head}: "));
     let (line, answer) = match report.verdict {
@@ -136,13 +140,15 @@ pub(super) fn headline_for_today(report: &Judgement, pools: &Pools<'_>) -> Line 
                     format!(
                         "; {} instead of {}",
                         count(out.nodes.len(), "node"),
-                        thousands(nodes)
+                        with_thousands_separators(nodes)
                     )
                 }
                 _ => String::new(),
             };
-            let who =
-                Clause::with_short_form(and(&who) + &instead, and(&out_today_counts(report)) + &instead);
+            let who = Clause::with_short_form(
+                join_with_and(&who) + &instead,
+                join_with_and(&out_of_policy_today_counts(report)) + &instead,
+            );
             Line::new(format!("OUT OF POLICY{when}: "))
                 .with(control_plane_down_clause(report))
                 .with([who])
@@ -172,7 +178,7 @@ pub(super) fn next_minor(report: &Report) -> Option<(usize, Minor)> {
 }
 
 /// Whether a node, a controller manager or the scheduler blocks the next minor version.
-pub(in crate::render) fn is_next_blocked(report: &Report) -> bool {
+pub(in crate::render) fn is_next_minor_blocked(report: &Report) -> bool {
     next_minor(report).is_some_and(|(column, minor)| {
         !Blockers::in_preview_column(report, column).is_empty() || !report.managers_blocking(minor).is_empty()
     })
@@ -183,7 +189,7 @@ fn next_minor_outlook(report: &Judgement, pools: &Pools<'_>) -> String {
     let Some((column, minor)) = next_minor(report) else {
         return String::new();
     };
-    if !is_next_blocked(report) {
+    if !is_next_minor_blocked(report) {
         return match UnderWay::of(report) {
             Some(under_way) => format!(
                 " The upgrade to {minor} is under way: {}.",
@@ -196,7 +202,7 @@ fn next_minor_outlook(report: &Judgement, pools: &Pools<'_>) -> String {
     let mut managers = report.managers_blocking(minor);
     if !managers.is_empty() {
         managers.extend(Some(who.as_str()).filter(|it| !it.is_empty()));
-        (is_plural, who) = (managers.len() > 1, and(&managers));
+        (is_plural, who) = (managers.len() > 1, join_with_and(&managers));
     } else if !who.starts_with("kube-proxy") {
         who[..1].make_ascii_uppercase();
     }
@@ -211,15 +217,16 @@ fn next_minor_outlook(report: &Judgement, pools: &Pools<'_>) -> String {
 
 /// The exclusions and assumptions that make the checked cluster differ from the real one: " without node/db-1 even if
 /// gpu ran 1.35".
-pub(super) fn exclusions_and_assumptions(report: &Report, even: &str) -> String {
+pub(super) fn exclusions_and_assumptions(report: &Report, words_before_assumptions: &str) -> String {
     let by_minor = grouped(report.assumed.iter().map(|it| (it.minor, assumed_name(it))));
     let assumed = by_minor
         .iter()
-        .map(|(minor, who)| format!("{} ran {minor}", few(who)));
+        .map(|(minor, who)| format!("{} ran {minor}", join_first_few_names(who)));
     let assumed: Vec<String> = assumed.collect();
     let excluded: Vec<&str> = report.excluded.iter().map(|it| it.selector.as_str()).collect();
-    let without = (!excluded.is_empty()).then(|| format!(" without {}", few(&excluded)));
-    let what_if = (!assumed.is_empty()).then(|| format!("{even} if {}", and(&assumed)));
+    let without = (!excluded.is_empty()).then(|| format!(" without {}", join_first_few_names(&excluded)));
+    let what_if =
+        (!assumed.is_empty()).then(|| format!("{words_before_assumptions} if {}", join_with_and(&assumed)));
     without.into_iter().chain(what_if).collect()
 }
 
@@ -259,7 +266,7 @@ pub(crate) fn impossible_assumptions(report: &Report) -> Vec<String> {
 
 /// What an assumption changes: "3 nodes block it instead of 5 (kafka remains)".
 fn effect_of_assumptions(report: &Judgement, pools: &Pools<'_>) -> Option<String> {
-    let (before, after) = report.as_read()?.blocking(report)?;
+    let (before, after) = report.as_read()?.blocker_counts_real_and_assumed(report)?;
     let blockers = Blockers::of(report, None, |_| true);
     let block = format!(
         "{} block{} it",
@@ -280,12 +287,12 @@ fn effect_of_assumptions(report: &Judgement, pools: &Pools<'_>) -> Option<String
         _ if blockers.is_empty() => None,
         _ if after < before => Some(format!(
             "{block} instead of {} ({names} {remain})",
-            thousands(before)
+            with_thousands_separators(before)
         )),
         _ if after == before => Some(format!("{block}, as today ({names})")),
         _ => Some(format!(
             "{block}, {} more than today ({names})",
-            thousands(after - before)
+            with_thousands_separators(after - before)
         )),
     }
 }
@@ -360,7 +367,7 @@ pub(super) fn blocked_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clau
                     format!("{verb} {} on the way", blockers.phrase_with_counts()),
                 ),
                 None => Clause::with_short_form(in_order(who), in_order(blockers.phrase_with_counts()))
-                    .with_names_below(format!("to {verb}: {}", blockers.labelled(pools))),
+                    .with_names_below(format!("to {verb}: {}", blockers.labelled_names(pools))),
             },
         )
     };
@@ -374,7 +381,7 @@ pub(super) fn blocked_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clau
     };
     let other = others.find(|it| !(is_of_manager(it) || is_described && Blockers::covers_finding(it)));
     (!managers.is_empty())
-        .then(|| Clause::from(format!("upgrade {} first", and(&managers))))
+        .then(|| Clause::from(format!("upgrade {} first", join_with_and(&managers))))
         .into_iter()
         .chain(first)
         .chain(other.map(|finding| title(&finding.evidence).into()))
@@ -383,11 +390,16 @@ pub(super) fn blocked_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clau
 
 /// What to upgrade before the first blocked `minor`, and what later: "before 1.39, upgrade gpu and kube-proxy; later
 /// also web".
-fn upgrades_by_deadline(report: &Report, minor: Minor, all: &Blockers<'_>, pools: &Pools<'_>) -> String {
+fn upgrades_by_deadline(
+    report: &Report,
+    minor: Minor,
+    all_blockers: &Blockers<'_>,
+    pools: &Pools<'_>,
+) -> String {
     let mut first = Blockers::of(report, Some(minor), |_| true);
     first.remove_moved_with_control_plane(report);
-    let later = and(&all.names_besides(&first, pools));
-    let now = and(&first.names_besides(&Blockers::default(), pools));
+    let later = join_with_and(&all_blockers.names_besides(&first, pools));
+    let now = join_with_and(&first.names_besides(&Blockers::default(), pools));
     match (now.is_empty(), later.is_empty()) {
         (true, _) => format!("on the way, upgrade {later}"),
         (false, true) => format!("before {minor}, upgrade {now}"),
@@ -446,14 +458,14 @@ pub(super) fn unknown_reason_for_gap(gap: &Gap, report: &Report) -> String {
     match hosts.collect::<Option<Vec<&str>>>() {
         Some(hosts) => format!(
             "{component} on {} has not started yet; ask again in a minute",
-            few(&hosts)
+            join_first_few_names(&hosts)
         ),
         None => gap_headline(gap, report),
     }
 }
 
 /// The clause about what is out of policy today: "1 node is out of policy today: pool gpu".
-pub(super) fn out_today(report: &Judgement, pools: &Pools<'_>) -> Option<Clause> {
+pub(super) fn out_of_policy_today_clause(report: &Judgement, pools: &Pools<'_>) -> Option<Clause> {
     if report.in_policy != Some(false) {
         return None;
     }
@@ -469,7 +481,7 @@ pub(super) fn out_today(report: &Judgement, pools: &Pools<'_>) -> Option<Clause>
             Clause::with_short_form(format!("{state}: {progress}"), state).with_names_below(progress),
         );
     }
-    let (out, who) = (&report.out_today, out_today_counts(report));
+    let (out, who) = (&report.out_today, out_of_policy_today_counts(report));
     let state = match (report.assumed.is_empty(), out.nodes.len() + out.components.len()) {
         (false, _) => "would be out of policy",
         (true, 0 | 1) => "is out of policy today",
@@ -478,19 +490,19 @@ pub(super) fn out_today(report: &Judgement, pools: &Pools<'_>) -> Option<Clause>
     let who = if who.is_empty() {
         "the cluster".to_owned()
     } else {
-        and(&who)
+        join_with_and(&who)
     };
     let counted = format!("{who} {state}");
     Some(if out.nodes.is_empty() {
         counted.into()
     } else {
-        let names = pools.labelled(&out.nodes);
+        let names = pools.labelled_names(&out.nodes);
         Clause::with_short_form(format!("{counted}: {names}"), counted)
             .with_names_below(format!("out of policy: {names}"))
     })
 }
 
-fn out_today_counts(report: &Report) -> Vec<String> {
+fn out_of_policy_today_counts(report: &Report) -> Vec<String> {
     let out = &report.out_today;
     let nodes = (!out.nodes.is_empty()).then(|| count(out.nodes.len(), "node"));
     nodes

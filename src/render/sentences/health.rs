@@ -1,8 +1,8 @@
 //! Texts about components and nodes that do not run. Risks and `wait` share them.
 
-use super::numbers::{and, count};
+use super::numbers::{count, join_with_and};
 use crate::inventory::component::COMPONENT_NAMESPACE;
-use crate::inventory::daemon_set::object_of_pod;
+use crate::inventory::daemon_set::kind_and_name_for_kubectl;
 use crate::inventory::health::Unwell;
 use crate::inventory::static_pods::Missing;
 use crate::typed_words::shell_word;
@@ -37,13 +37,13 @@ pub(in crate::render) fn missing_components(missing: &Missing) -> String {
     let names = missing.components.iter().map(|it| it.name());
     let names: Vec<&str> = names.chain(missing.etcd.then_some("etcd")).collect();
     let is = if names.len() == 1 { "is" } else { "are" };
-    format!("{} {is} missing", and(&names))
+    format!("{} {is} missing", join_with_and(&names))
 }
 
 /// The kubectl command for a container's log, which in a crash loop is that of the last run. If the container never
 /// started, the command shows the pod's events.
 pub(in crate::render) fn log_command(container: &Unwell, flags: &str) -> String {
-    let pod = shell_word(&object_of_pod(&container.pod));
+    let pod = shell_word(&kind_and_name_for_kubectl(&container.pod));
     let namespace = shell_word(container.namespace.as_deref().unwrap_or(COMPONENT_NAMESPACE));
     if container.has_log {
         format!(

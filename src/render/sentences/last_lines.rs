@@ -2,13 +2,13 @@
 
 use super::finding::title;
 use super::gap::dump_command;
-use super::gate_causes::{Clause, one_line};
-use super::headline::{is_next_blocked, next_minor};
-use super::numbers::{and, count};
+use super::gate_causes::{Clause, join_with_one_gate_fails_prefix};
+use super::headline::{is_next_minor_blocked, next_minor};
+use super::numbers::{count, join_with_and};
 use super::pools::Pools;
 use super::progress::is_refused_as_reached;
 use super::under_way::is_about_today;
-use super::waivers::{in_force, run_out};
+use super::waivers::{expired_waiver_sentences, waivers_in_force};
 use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, Verdict};
@@ -34,7 +34,7 @@ pub(in crate::render) fn dump_advice(report: &Judgement) -> Vec<[String; 3]> {
 
 /// The warning that the nodes were read from a table, as the first item before the steps. It is in the document, because
 /// that is passed on without standard error.
-pub(in crate::render) fn table_warning(report: &Judgement) -> Option<&'static str> {
+pub(in crate::render) fn warning_if_nodes_read_from_table(report: &Judgement) -> Option<&'static str> {
     (report.has_table_rows && !report.advice().before().is_empty()).then_some(
         "Add the output of `kubectl get nodes -o json` as another `-f`, and print this again. Nodes were read from a \
          table, so the pools, the platform and its commands may be wrong. If you gave that output already, and the nodes \
@@ -65,17 +65,19 @@ pub(crate) fn gate_outcome(report: &Judgement) -> Option<String> {
         .map(|first| format!("a skipped minor version with --fail-on-skip; {first} must come first"));
     let drains = (report.unchecked_that_fail_gate().next())
         .map(|_| "drains not checked, with --check-drains and --fail-on-risk".to_owned());
-    let last_reasons = drains.into_iter().chain(run_out(report, report.gate_causes()));
+    let last_reasons = drains
+        .into_iter()
+        .chain(expired_waiver_sentences(report, report.gate_causes()));
     let parts: Vec<Clause> = (skip.map(Clause::GateFails).into_iter())
         .chain(outcome_beside_skip(report))
         .chain(last_reasons.map(Clause::GateFails))
         .collect();
-    (!parts.is_empty()).then(|| one_line(parts, " · "))
+    (!parts.is_empty()).then(|| join_with_one_gate_fails_prefix(parts, " · "))
 }
 
 /// How waivers, `--fail-on` or `--fail-on-risk` decided the gate, or `None` if the first line shows that.
 fn outcome_beside_skip(report: &Judgement) -> Option<Clause> {
-    let has_waivers = in_force(report).next().is_some();
+    let has_waivers = waivers_in_force(report).next().is_some();
     let counts = |finding: &&FindingRow| report.gate.fails_on(finding.severity);
     let (failing, accepted): (Vec<_>, Vec<_>) = report
         .findings
@@ -125,9 +127,11 @@ fn outcome_beside_skip(report: &Judgement) -> Option<Clause> {
 /// The number of findings of each severity, such as "1 blocker and 2 warnings".
 fn counts_by_severity(findings: &[&FindingRow]) -> String {
     let runs = findings.chunk_by(|a, b| a.severity == b.severity);
-    and(&runs
-        .map(|run| count(run.len(), run[0].severity.name()))
-        .collect::<Vec<_>>())
+    join_with_and(
+        &runs
+            .map(|run| count(run.len(), run[0].severity.name()))
+            .collect::<Vec<_>>(),
+    )
 }
 
 /// What no waiver accepts, such as "kafka (3 nodes) is not accepted".
@@ -143,17 +147,23 @@ fn not_accepted_phrase(report: &Report, failing: &[&FindingRow]) -> String {
         return format!("not accepted: {}", title(&failing[0].evidence));
     }
     let pools = Pools::new(&report.nodes);
-    let are = if pools.are_several(&nodes) { "are" } else { "is" };
-    format!("{} {are} not accepted", pools.sized(&nodes))
+    let are = if pools.is_phrase_plural(&nodes) {
+        "are"
+    } else {
+        "is"
+    };
+    format!("{} {are} not accepted", pools.phrase_without_word_pool(&nodes))
 }
 
 /// For a run without a target, returns the flags of the plan that repairs what is too old, and leaves the control plane at
 /// its minor. No such plan helps with what is too new, with what the platform chooses, or with kube-apiservers that differ.
-pub(crate) fn repair_flags(report: &Judgement) -> Option<String> {
+pub(crate) fn flags_for_repair_plan(report: &Judgement) -> Option<String> {
     let plane = &report.control_plane;
     let minor = plane.oldest.filter(|_| plane.oldest == plane.newest)?;
     let today = report.findings.iter().filter(|it| is_about_today(it));
-    let mut today = today.filter(|it| it.evidence.chosen().is_none()).peekable();
+    let mut today = today
+        .filter(|it| it.evidence.terms_if_version_chosen_by_platform().is_none())
+        .peekable();
     let is_repair = report.target.is_none()
         && today.peek().is_some()
         && today.all(|it| matches!(it.evidence, Evidence::Behind(_) | Evidence::Pair(_)));
@@ -171,10 +181,10 @@ fn advice_to_replace_newer_workers(report: &Judgement) -> Option<String> {
     let minor = plane
         .oldest
         .filter(|_| plane.oldest == plane.newest && report.target.is_none())?;
-    let newer = report
-        .findings
-        .iter()
-        .filter(|it| matches!(it.evidence, Evidence::Newer(_)) && it.evidence.chosen().is_none());
+    let newer = report.findings.iter().filter(|it| {
+        matches!(it.evidence, Evidence::Newer(_))
+            && it.evidence.terms_if_version_chosen_by_platform().is_none()
+    });
     let kubelets = newer
         .clone()
         .find(|it| it.rule.component == Some(Component::Kubelet))?;
@@ -197,7 +207,7 @@ fn advice_to_replace_newer_workers(report: &Judgement) -> Option<String> {
 }
 
 /// The next thing to type. With `is_brief`, info findings were left out.
-pub(in crate::render) fn next(report: &Judgement, is_brief: bool) -> Vec<String> {
+pub(in crate::render) fn next_command_hints(report: &Judgement, is_brief: bool) -> Vec<String> {
     let has_steps = report.whole_plan().is_some_and(|plan| !plan.steps.is_empty());
     let typed = match (&report.target, report.in_policy, next_minor(report)) {
         _ if has_steps && is_refused_as_reached(report) => {
@@ -209,8 +219,8 @@ pub(in crate::render) fn next(report: &Judgement, is_brief: bool) -> Vec<String>
             Some("After an upgrade: --verify · In a pipeline: --allow-reached".to_owned())
         }
         // The first line has the command already.
-        (None, Some(true), _) if is_next_blocked(report) => None,
-        (None, Some(_), next) => match repair_flags(report) {
+        (None, Some(true), _) if is_next_minor_blocked(report) => None,
+        (None, Some(_), next) => match flags_for_repair_plan(report) {
             Some(flags) => Some(format!("Plan the repair: {flags}")),
             None => next.map(|(_, minor)| format!("Plan: --target {minor}")),
         },
@@ -233,17 +243,17 @@ pub(in crate::render) fn next(report: &Judgement, is_brief: bool) -> Vec<String>
         .collect()
 }
 
-pub(in crate::render) fn not_checked(lacks_drain_check: bool) -> String {
+pub(in crate::render) fn what_is_not_checked(lacks_drain_check: bool) -> String {
     let drains = if lacks_drain_check { ", drains" } else { "" };
     format!("Not checked: removed APIs, webhooks, add-ons{drains}")
 }
 
 /// What is and is not checked, to stand below the headline of a document, whose reader may not know what the verdict is
 /// about.
-pub(in crate::render) fn scope(lacks_drain_check: bool) -> String {
+pub(in crate::render) fn scope_of_check_sentence(lacks_drain_check: bool) -> String {
     format!(
         "Only version skew is checked. {}.",
-        not_checked(lacks_drain_check)
+        what_is_not_checked(lacks_drain_check)
     )
 }
 

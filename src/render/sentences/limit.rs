@@ -12,7 +12,7 @@ use crate::policy::rules::{Allows, Rule, Side};
 use crate::policy::skew_policy::Policy;
 use crate::report::Report;
 
-pub(crate) fn allowed(rule: &Rule) -> String {
+pub(crate) fn allowed_skew_text(rule: &Rule) -> String {
     match (rule.allows, rule.component) {
         (Allows::ByTable(reference, side), Some(component)) => {
             limit_sentence_from_table(component, reference, side)
@@ -126,7 +126,7 @@ fn limit_sentence_from_table(component: Component, reference: Component, side: S
 fn allowed_minors_phrase(
     component: Component,
     reference: Component,
-    of: impl Fn(&SkewLimit) -> u16,
+    minors_of_limit: impl Fn(&SkewLimit) -> u16,
 ) -> String {
     let rows = UPSTREAM
         .iter()
@@ -136,15 +136,17 @@ fn allowed_minors_phrase(
     let Some((newest, older)) = rows.split_first() else {
         return String::new();
     };
-    let mut text = count(usize::from(of(newest)), "minor version");
-    let differing = older.iter().filter(|row| of(row) != of(newest));
+    let mut text = count(usize::from(minors_of_limit(newest)), "minor version");
+    let differing = older
+        .iter()
+        .filter(|row| minors_of_limit(row) != minors_of_limit(newest));
     let mut has_more = false;
     for row in differing {
         let below = row.to.map_or(row.from, crate::inventory::version::Minor::next);
         let _ = write!(
             text,
             ", or {} where the {component} itself is below {below}",
-            of(row)
+            minors_of_limit(row)
         );
         has_more = true;
     }
@@ -191,7 +193,7 @@ mod tests {
                 "Instances of kube-apiserver may be 1 minor version apart.",
             ),
         ] {
-            assert_eq!(allowed(named(key).unwrap()), text, "{key}");
+            assert_eq!(allowed_skew_text(named(key).unwrap()), text, "{key}");
         }
     }
 }

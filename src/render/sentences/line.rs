@@ -83,7 +83,7 @@ impl Line {
     }
 
     /// The line with all clauses and names, for a place that has no lines below it.
-    pub(super) fn whole(&self) -> String {
+    pub(super) fn unshortened_text(&self) -> String {
         self.shorten_to(self.clauses.len(), self.clauses.len()).0
     }
 
@@ -102,17 +102,17 @@ impl Line {
         }
     }
 
-    /// The line with only the first `kept` clauses, of which the first `whole` keep their names, and the texts to
-    /// show below it.
-    fn shorten_to(&self, whole: usize, kept: usize) -> (String, Vec<String>) {
+    /// The line with only the first `kept_clauses`, of which the first `clauses_with_names` keep their names, and the
+    /// texts to show below it.
+    fn shorten_to(&self, clauses_with_names: usize, kept_clauses: usize) -> (String, Vec<String>) {
         let (mut shown, mut below) = (Vec::new(), Vec::new());
         for (place, clause) in self.clauses.iter().enumerate() {
-            let counted = clause.counted.as_ref().filter(|_| place >= whole);
-            if place < kept {
+            let counted = clause.counted.as_ref().filter(|_| place >= clauses_with_names);
+            if place < kept_clauses {
                 shown.push(counted.unwrap_or(&clause.whole).clone());
             }
-            if place >= kept || counted.is_some() {
-                let names = clause.names.as_ref().filter(|_| place < kept);
+            if place >= kept_clauses || counted.is_some() {
+                let names = clause.names.as_ref().filter(|_| place < kept_clauses);
                 below.push(names.unwrap_or(&clause.whole).clone());
             }
         }

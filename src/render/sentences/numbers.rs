@@ -2,7 +2,7 @@
 
 /// A number with its noun: `1 node`, `5,000 nodes`, `2 kube-proxies`.
 pub(crate) fn count(number: usize, noun: &str) -> String {
-    format!("{} {}", thousands(number), plural(number, noun))
+    format!("{} {}", with_thousands_separators(number), plural(number, noun))
 }
 
 /// A part of a total: `9 of 17 nodes`. If the total is one, only `1 node`.
@@ -10,13 +10,17 @@ pub fn of(number: usize, all: usize, noun: &str) -> String {
     if all <= 1 {
         count(number, noun)
     } else {
-        format!("{} of {}", thousands(number), count(all, noun))
+        format!("{} of {}", with_thousands_separators(number), count(all, noun))
     }
 }
 
 /// A number of further things: `1 more node`, `4,000 more nodes`.
 pub(crate) fn more(number: usize, noun: &str) -> String {
-    format!("{} more {}", thousands(number), plural(number, noun))
+    format!(
+        "{} more {}",
+        with_thousands_separators(number),
+        plural(number, noun)
+    )
 }
 
 fn plural(number: usize, noun: &str) -> String {
@@ -28,7 +32,7 @@ fn plural(number: usize, noun: &str) -> String {
 }
 
 /// A whole number with separators for thousands.
-pub(crate) fn thousands(number: impl ToString + Copy) -> String {
+pub(crate) fn with_thousands_separators(number: impl ToString + Copy) -> String {
     let digits = number.to_string();
     let mut grouped = String::with_capacity(digits.len() + digits.len() / 3);
     for (place, digit) in digits.chars().enumerate() {
@@ -42,13 +46,13 @@ pub(crate) fn thousands(number: impl ToString + Copy) -> String {
 
 /// The first names, and the number of the others.
 pub fn names(names: &[impl AsRef<str>], at_most: usize) -> String {
-    let shown = names.iter().take(named(names.len(), at_most));
+    let shown = names.iter().take(count_of_items_to_list(names.len(), at_most));
     list(shown.map(AsRef::as_ref), names.len())
 }
 
 /// How many of `total` items a list shows. A single item beyond `at_most` is shown too, since "and 1 more" saves
 /// nothing. A limit of one is exact, because the verdict line for programs has "nodes.json and 1 more".
-pub(crate) fn named(total: usize, at_most: usize) -> usize {
+pub(crate) fn count_of_items_to_list(total: usize, at_most: usize) -> usize {
     if at_most > 1 && total.saturating_sub(at_most) == 1 {
         total
     } else {
@@ -62,12 +66,12 @@ pub fn list<'a>(shown: impl Iterator<Item = &'a str>, total: usize) -> String {
     let list = shown.join(", ");
     match total - shown.len() {
         0 => list,
-        rest => format!("{list} and {} more", thousands(rest)),
+        rest => format!("{list} and {} more", with_thousands_separators(rest)),
     }
 }
 
 /// Joins the parts as in a sentence: "a", "a and b", "a, b and c".
-pub(super) fn and(parts: &[impl AsRef<str>]) -> String {
+pub(super) fn join_with_and(parts: &[impl AsRef<str>]) -> String {
     match parts {
         [first @ .., last] if !first.is_empty() => {
             format!("{} and {}", names(first, usize::MAX), last.as_ref())
@@ -94,7 +98,7 @@ pub(crate) fn numbers(numbers: &[usize]) -> String {
 }
 
 /// How long ago something was.
-pub(crate) fn age(seconds: i64) -> String {
+pub(crate) fn age_phrase(seconds: i64) -> String {
     let seconds = seconds.max(0);
     let (number, unit) = match seconds {
         0..120 => (seconds, "second"),
@@ -113,7 +117,7 @@ mod tests {
     #[test]
     fn numbers_are_set_apart_by_thousands() {
         for (number, text) in [(0, "0"), (999, "999"), (1_000, "1,000"), (5_000_000, "5,000,000")] {
-            assert_eq!(thousands(number), text);
+            assert_eq!(with_thousands_separators(number), text);
         }
         assert_eq!(count(1, "node"), "1 node");
         assert_eq!(count(0, "step"), "0 steps");

@@ -1,10 +1,10 @@
 //! The words for objections: problems that a good verdict must not hide, such as a control plane that is down.
 
-use super::headline::{node_count_with_verb, out_today};
+use super::headline::{node_count_with_verb, out_of_policy_today_clause};
 use super::line::{Clause, Line};
-use super::pools::{Pools, few};
+use super::pools::{Pools, join_first_few_names};
 use super::risk;
-use super::rollback::offer_title;
+use super::rollback::rollback_offer_title;
 use crate::report::{Judgement, Objection};
 
 /// The clauses of a first line for these objections.
@@ -20,17 +20,17 @@ pub(super) fn objection_clauses<'a>(
             risk::title_without_nodes(own),
         )),
         Objection::NotReady(nodes) => nodes_in_state(nodes.into_iter(), "NotReady"),
-        Objection::OutOfPolicyToday => out_today(report, pools),
+        Objection::OutOfPolicyToday => out_of_policy_today_clause(report, pools),
         Objection::Cordoned(hosts) => nodes_in_state(hosts.iter(), "cordoned"),
-        Objection::NoRollback(offer) => Some(offer_title(offer).into()),
+        Objection::NoRollback(offer) => Some(rollback_offer_title(offer).into()),
     };
     objections.into_iter().filter_map(clause).collect()
 }
 
 /// The clause for a risk `control-plane/not-ready`.
-pub(super) fn control_plane_risk_clause(own: &crate::Risk) -> Clause {
+pub(super) fn control_plane_risk_clause(found_risk: &crate::Risk) -> Clause {
     Clause::with_short_form(
-        risk::title(own),
+        risk::title(found_risk),
         "a part of the control plane does not run".to_owned(),
     )
 }
@@ -41,7 +41,7 @@ pub(super) fn verdict_line_field(report: &Judgement) -> Option<String> {
     objections.retain(|it| !matches!(it, Objection::OutOfPolicyToday));
     (!objections.is_empty()).then(|| {
         let clauses = objection_clauses(objections, report, &Pools::new(&report.nodes));
-        Line::new("but: ".to_owned()).with(clauses).whole()
+        Line::new("but: ".to_owned()).with(clauses).unshortened_text()
     })
 }
 
@@ -52,7 +52,7 @@ pub(super) fn nodes_in_state<'a>(nodes: impl Iterator<Item = &'a String>, state:
     let is = if nodes.len() == 1 { "is" } else { "are" };
     (!nodes.is_empty()).then(|| {
         Clause::with_short_form(
-            format!("{} {is} {state}", few(&nodes)),
+            format!("{} {is} {state}", join_first_few_names(&nodes)),
             format!("{} {state}", node_count_with_verb(nodes.len())),
         )
     })

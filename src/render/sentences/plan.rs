@@ -14,7 +14,7 @@ use crate::platforms::Keeps;
 use crate::policy::rules::{Allows, Rule, Side};
 use crate::report::{Judgement, Mode, Report};
 
-pub(crate) fn reason(reason: &Reason) -> String {
+pub(crate) fn step_reason_text(reason: &Reason) -> String {
     match reason {
         Reason::Target { target } => format!("on the way to {target}"),
         Reason::FinishHop => {
@@ -160,7 +160,7 @@ pub(crate) fn plan_heading(plan: &Plan, facts: &PlanFacts) -> String {
 }
 
 /// The node upgrades that may happen besides those that a plan counts: "up to 5 more node upgrades in the same pools".
-pub(crate) fn possible_moves(report: &Judgement, plan: &Plan) -> impl Iterator<Item = String> {
+pub(crate) fn possible_extra_node_upgrades(report: &Judgement, plan: &Plan) -> impl Iterator<Item = String> {
     let noun = match plan.direction {
         Direction::Up => "node upgrade",
         Direction::Down => "node downgrade",
@@ -201,9 +201,9 @@ pub(super) fn platform_and_verb(followers: &Followers) -> String {
 }
 
 /// The warning that the plan leaves nodes further behind than their platform can handle, with the flag that avoids it.
-pub(crate) fn outrun(outrun: &Outrun, pools: &Pools<'_>) -> String {
-    let who = pools.phrase(&outrun.nodes);
-    match outrun.loses {
+pub(crate) fn lagging_nodes_warning(lagging: &Outrun, pools: &Pools<'_>) -> String {
+    let who = pools.phrase(&lagging.nodes);
+    match lagging.loses {
         Loss::InPlaceUpgrade => format!(
             "This plan leaves {who} two or more minor versions behind, where a worker must be replaced to be \
              upgraded. To upgrade in place: --lockstep"
@@ -224,7 +224,7 @@ pub(crate) fn outrun(outrun: &Outrun, pools: &Pools<'_>) -> String {
 }
 
 /// The note that the default plan upgrades nodes which the policy lets stay behind, with the flag that leaves them alone.
-pub(crate) fn may_stay(facts: &PlanFacts, pools: &Pools<'_>) -> Option<String> {
+pub(crate) fn note_on_optional_node_upgrades(facts: &PlanFacts, pools: &Pools<'_>) -> Option<String> {
     (!facts.may_stay.is_empty()).then(|| {
         format!(
             "The policy lets {} stay behind. For the fewest node upgrades: --finish-nodes=false",
@@ -289,7 +289,7 @@ fn alternative_cost(alternative: &Alternative) -> String {
     }
 }
 
-pub(crate) fn no_plan(why: NoPlan) -> &'static str {
+pub(crate) fn no_plan_explanation(why: NoPlan) -> &'static str {
     match why {
         NoPlan::NoServerVersion => "no plan: no kube-apiserver version is known",
         NoPlan::NodesNotRead => "no plan: nodes could not be read",
@@ -300,8 +300,8 @@ pub(crate) fn no_plan(why: NoPlan) -> &'static str {
 }
 
 /// What follows the steps: why the plan stops, which nodes stay below the target, and the cost of the other ways.
-pub(crate) fn plan_rest(plan: &Plan, pools: &Pools<'_>, at_most: usize) -> Vec<String> {
-    let mut rest: Vec<String> = plan.obstacle.iter().map(obstacle).collect();
+pub(crate) fn notes_after_plan_steps(plan: &Plan, pools: &Pools<'_>, at_most: usize) -> Vec<String> {
+    let mut rest: Vec<String> = plan.obstacle.iter().map(obstacle_text).collect();
     let after = match plan.direction {
         Direction::Up => "after the upgrade these nodes may still run older, supported versions",
         Direction::Down => "after the rollback these nodes may run older, supported versions",
@@ -312,14 +312,14 @@ pub(crate) fn plan_rest(plan: &Plan, pools: &Pools<'_>, at_most: usize) -> Vec<S
     ];
     let left = left.into_iter().filter(|(_, nodes)| !nodes.is_empty());
     rest.extend(left.map(|(means, nodes)| format!("{means}: {}", pools.describe(nodes, at_most))));
-    let remaining = remaining(&plan.remaining, at_most).into_iter();
+    let remaining = remaining_violation_lines(&plan.remaining, at_most).into_iter();
     rest.extend(remaining.map(|text| format!("remains out of policy: {text}")));
     rest.extend(alternative_plan_costs(plan));
     rest
 }
 
 /// The lines about what is still out of policy after the plan, one for each rule.
-pub(crate) fn remaining(remaining: &[Remaining], at_most: usize) -> Vec<String> {
+pub(crate) fn remaining_violation_lines(remaining: &[Remaining], at_most: usize) -> Vec<String> {
     let mut by_rule: BTreeMap<&'static Rule, Vec<&str>> = BTreeMap::new();
     for Remaining { object, rule } in remaining {
         by_rule.entry(*rule).or_default().push(object);
@@ -335,7 +335,7 @@ pub(crate) fn remaining(remaining: &[Remaining], at_most: usize) -> Vec<String> 
     lines.collect()
 }
 
-pub(crate) fn obstacle(obstacle: &Obstacle) -> String {
+pub(crate) fn obstacle_text(obstacle: &Obstacle) -> String {
     let Obstacle {
         hop,
         object,
@@ -346,12 +346,12 @@ pub(crate) fn obstacle(obstacle: &Obstacle) -> String {
     let rule = rule.map_or_default(|rule| format!(" ({})", rule.key()));
     format!(
         "the plan stops{hop}: {}{rule}",
-        self::cause(cause, object.as_deref())
+        self::why_plan_stops(cause, object.as_deref())
     )
 }
 
 /// The cause that stops a plan.
-pub(crate) fn cause(cause: &Cause, object: Option<&str>) -> String {
+pub(crate) fn why_plan_stops(cause: &Cause, object: Option<&str>) -> String {
     match cause {
         Cause::TargetBelowNewest { newest } => {
             format!("the target is below the newest kube-apiserver, {newest}")
@@ -437,6 +437,6 @@ pub(in crate::render) fn why_no_plan(report: &Report) -> Option<&'static str> {
             "no plan: the dump has no pods"
         }
         NoPlan::NodesNotRead if lacks(|it| *it == GapReason::NoNodes) => "no plan: the dump has no nodes",
-        why => no_plan(why),
+        why => no_plan_explanation(why),
     })
 }

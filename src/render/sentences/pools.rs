@@ -4,9 +4,9 @@
 use foldhash::{HashMap, HashMapExt as _, HashSet};
 use unicode_width::UnicodeWidthStr;
 
-use super::numbers::{and, count, named, names, of};
+use super::numbers::{count, count_of_items_to_list, join_with_and, names, of};
 use crate::lists::grouped;
-use crate::render::node_rows::unpooled;
+use crate::render::node_rows::no_pool_label;
 use crate::report::NodeRow;
 
 /// The pools of the judged nodes, and the number of nodes in each.
@@ -39,9 +39,9 @@ pub(super) fn pool_with_node_count(pool: &str, nodes: usize, size: usize) -> Str
 }
 
 /// Joins a few names, and counts the rest of a longer list: "a, b and c", or "a, b, c and 9 more".
-pub(super) fn few(all: &[impl AsRef<str>]) -> String {
-    if named(all.len(), NAMED) == all.len() {
-        and(all)
+pub(super) fn join_first_few_names(all: &[impl AsRef<str>]) -> String {
+    if count_of_items_to_list(all.len(), NAMED) == all.len() {
+        join_with_and(all)
     } else {
         names(all, NAMED)
     }
@@ -58,7 +58,7 @@ impl<'a> Pools<'a> {
         if pools.len() > FEW && pools.len() == self.count() {
             return format!("all {}", count(pools.len(), "pool"));
         }
-        pools_within(pools, columns)
+        pool_list_within_width(pools, columns)
     }
 
     pub fn new(rows: &'a [NodeRow]) -> Self {
@@ -68,7 +68,7 @@ impl<'a> Pools<'a> {
             of.insert(row.name.as_str(), *size.key());
             *size.or_default() += 1;
         }
-        let loose_name = unpooled(rows);
+        let loose_name = no_pool_label(rows);
         Self {
             of,
             sizes,
@@ -109,21 +109,21 @@ impl<'a> Pools<'a> {
                 Some(format!(
                     "{} in pools {}",
                     count(nodes.len() - loose.len(), "node"),
-                    few(&names)
+                    join_first_few_names(&names)
                 ))
             }
         };
         let loose = match loose.len() {
             0 => None,
             1 => Some(format!("node {}", loose[0])),
-            2..=NAMED => Some(format!("nodes {}", and(&loose))),
+            2..=NAMED => Some(format!("nodes {}", join_with_and(&loose))),
             many => Some(format!("{} ({})", count(many, "node"), names(&loose, SIZED))),
         };
-        and(&pooled.into_iter().chain(loose).collect::<Vec<_>>())
+        join_with_and(&pooled.into_iter().chain(loose).collect::<Vec<_>>())
     }
 
     /// Like [`Self::phrase`], but without the word "pool" if it names few pools: "kafka (3 nodes)".
-    pub(super) fn sized(&self, nodes: &[impl AsRef<str>]) -> String {
+    pub(super) fn phrase_without_word_pool(&self, nodes: &[impl AsRef<str>]) -> String {
         match self.group_for_sentence(nodes) {
             GroupedNodes { pools, loose } if loose.is_empty() && pools.len() <= SIZED => {
                 self.names_with_node_counts(&pools)
@@ -133,7 +133,7 @@ impl<'a> Pools<'a> {
     }
 
     /// Where these nodes are: "pool gpu", "pools gpu, db", or their names.
-    pub(super) fn labelled(&self, nodes: &[impl AsRef<str>]) -> String {
+    pub(super) fn labelled_names(&self, nodes: &[impl AsRef<str>]) -> String {
         let label = match self.group_for_sentence(nodes) {
             GroupedNodes { pools, loose } if pools.is_empty() => return names(&loose, NAMED),
             GroupedNodes { loose, .. } if !loose.is_empty() => "",
@@ -158,7 +158,7 @@ impl<'a> Pools<'a> {
     }
 
     /// Whether a phrase about these nodes is a plural.
-    pub(super) fn are_several(&self, nodes: &[impl AsRef<str>]) -> bool {
+    pub(super) fn is_phrase_plural(&self, nodes: &[impl AsRef<str>]) -> bool {
         let GroupedNodes { pools, loose } = self.group_for_sentence(nodes);
         pools.len() + loose.len() > 1
     }
@@ -168,7 +168,7 @@ impl<'a> Pools<'a> {
         let sized = pools
             .iter()
             .map(|(pool, nodes)| pool_with_node_count(pool, nodes.len(), size(*pool)));
-        and(&sized.collect::<Vec<_>>())
+        join_with_and(&sized.collect::<Vec<_>>())
     }
 
     /// Groups these nodes like [`Self::group_by_pool`], but a single worker without a pool keeps its own name.
@@ -200,7 +200,7 @@ impl<'a> Pools<'a> {
 }
 
 /// Lists as many pools as fit into a number of columns, and counts the others.
-pub(crate) fn pools_within(pools: &[impl AsRef<str>], columns: usize) -> String {
+pub(crate) fn pool_list_within_width(pools: &[impl AsRef<str>], columns: usize) -> String {
     let whole = names(pools, usize::MAX);
     if whole.width() <= columns {
         return whole;
@@ -283,12 +283,15 @@ mod tests {
     #[test]
     fn pools_that_do_not_fit_are_counted() {
         assert_eq!(
-            pools_within(&["alpha", "bravo", "delta"], 30),
+            pool_list_within_width(&["alpha", "bravo", "delta"], 30),
             "alpha, bravo, delta"
         );
-        assert_eq!(pools_within(&["alpha", "bravo", "delta"], 18), "3 pools");
         assert_eq!(
-            pools_within(&["alpha", "bravo", "delta"], 20),
+            pool_list_within_width(&["alpha", "bravo", "delta"], 18),
+            "3 pools"
+        );
+        assert_eq!(
+            pool_list_within_width(&["alpha", "bravo", "delta"], 20),
             "alpha, bravo, delta"
         );
     }

@@ -3,7 +3,7 @@
 use super::finding::title;
 use super::gap::gap_brief;
 use super::headline::{
-    blocked_clauses, exclusions_and_assumptions, headline_gap, out_today, ready_explanation,
+    blocked_clauses, exclusions_and_assumptions, headline_gap, out_of_policy_today_clause, ready_explanation,
     unknown_reason_for_gap,
 };
 use super::line::{Clause, Line};
@@ -12,8 +12,8 @@ use super::objections::control_plane_risk_clause;
 use super::pools::Pools;
 use super::progress::target_already_runs_phrase;
 use super::risk;
-use super::verdict::{assumed, excluded};
-use super::waivers::acceptances;
+use super::verdict::{assumed, excluded_nodes_text};
+use super::waivers::lines_of_waivers_in_force;
 use crate::inventory::gap::{Capability, Gap};
 use crate::report::{FindingRow, GateCause, Judgement, Outcome, Preflight, Severity, Verdict};
 use crate::risks::Risk;
@@ -62,7 +62,7 @@ fn go_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
     let down = report.control_plane_down();
     let down = down.map(|own| format!("a waiver accepts that {}", risk::title(own)));
     let clauses = state.into_iter().chain(remarks).chain(down).map(Clause::from);
-    clauses.chain(out_today(report, pools)).collect()
+    clauses.chain(out_of_policy_today_clause(report, pools)).collect()
 }
 
 /// The causes of STOP, by kind.
@@ -109,7 +109,7 @@ fn stop_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
             if own.is_control_plane_down() {
                 control_plane_risk_clause(own)
             } else {
-                risk::clause(own)
+                risk::headline_clause(own)
             }
         };
         risks.iter().take(NAMED_RISKS).map(clause).collect()
@@ -122,7 +122,9 @@ fn stop_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
             clauses.extend(blocked_clauses(report, pools));
         }
         Some(first) => {
-            clauses.push(out_today(report, pools).unwrap_or_else(|| title(&first.evidence).into()));
+            clauses.push(
+                out_of_policy_today_clause(report, pools).unwrap_or_else(|| title(&first.evidence).into()),
+            );
         }
         None => {}
     }
@@ -156,25 +158,29 @@ pub(in crate::render) fn lines_below_go(report: &Judgement) -> Vec<String> {
     });
     (risks.chain(later).chain(gaps))
         .chain(report.unchecked().iter().map(risk::unchecked))
-        .chain(acceptances(report))
-        .chain(report.excluded.iter().map(excluded))
+        .chain(lines_of_waivers_in_force(report))
+        .chain(report.excluded.iter().map(excluded_nodes_text))
         .chain(report.assumed.iter().map(assumed))
         .collect()
 }
 
 /// The advice on how to upgrade a broken control plane with a waiver.
-fn waiver_advice(own: &Risk) -> String {
+fn waiver_advice(found_risk: &Risk) -> String {
     format!(
         "If only the upgrade can repair it, accept {} with a waiver, and add --accept FILE to the preflight check.",
-        own.key()
+        found_risk.key()
     )
 }
 
 /// The note below a risk in a runbook: that the preflight check stops for this risk, and how to accept it. `None` if
 /// the check does not stop for it.
-pub(in crate::render) fn stop_note_for_risk(own: &Risk) -> Option<String> {
-    (own.stops_preflight() && !own.is_accepted())
-        .then(|| format!("The preflight check stops for this risk. {}", waiver_advice(own)))
+pub(in crate::render) fn stop_note_for_risk(found_risk: &Risk) -> Option<String> {
+    (found_risk.stops_preflight() && !found_risk.is_accepted()).then(|| {
+        format!(
+            "The preflight check stops for this risk. {}",
+            waiver_advice(found_risk)
+        )
+    })
 }
 
 /// The last lines of STOP, one for each kind of cause. Empty for GO, and without `--preflight`.

@@ -3,7 +3,8 @@
 use super::cluster::span;
 use super::finding::title;
 use super::headline::{
-    exclusions_and_assumptions, headline_for_today, out_today, unknown_reason_for_gap, why_verdict_is_unknown,
+    exclusions_and_assumptions, headline_for_today, out_of_policy_today_clause, unknown_reason_for_gap,
+    why_verdict_is_unknown,
 };
 use super::health::LEFT_AND_LEAVING;
 use super::line::{Clause, Line};
@@ -82,9 +83,9 @@ pub(super) fn progress_line(report: &Judgement, pools: &Pools<'_>) -> Option<Lin
             let line = Line::new(format!("{head}: "))
                 .with(not_running_clauses(report, pools))
                 .with([state]);
-            line.with(out_today(report, pools))
+            line.with(out_of_policy_today_clause(report, pools))
                 .with(cordoned_clause(report))
-                .with(leaving_clauses(report))
+                .with(leaving_node_clauses(report))
                 .with_ending(&caveats_when_done(report))
         }
         _ => unconfirmed_line(&head, report, pools),
@@ -161,7 +162,7 @@ fn done_line(report: &Judgement, pools: &Pools<'_>) -> Line {
         }
         (None, None) => Line::new(format!("DONE{conditions}: the control plane already ")).with([runs]),
     };
-    line.with(leaving_clauses(report))
+    line.with(leaving_node_clauses(report))
         .with_ending(&caveats_when_done(report))
 }
 
@@ -175,9 +176,9 @@ fn unfinished_line(head: String, report: &Judgement, pools: &Pools<'_>) -> Line 
                 .flat_map(|rest| not_at_goal_clauses(rest, pools)),
         )
         .with(unread_version_clauses(report))
-        .with(out_today(report, pools))
+        .with(out_of_policy_today_clause(report, pools))
         .with(cordoned_clause(report))
-        .with(leaving_clauses(report))
+        .with(leaving_node_clauses(report))
 }
 
 /// Whether the target is refused because the kube-apiservers run it already.
@@ -222,12 +223,12 @@ fn not_done_line(report: &Judgement, pools: &Pools<'_>) -> Line {
         .find_map(|cause| match cause {
             GateCause::Finding(finding) => Some(title(&finding.evidence).into()),
             GateCause::AllLeaving => Some(super::gate_causes::ALL_LEAVING.to_owned().into()),
-            GateCause::Risk(own) => Some(risk::clause(own)),
+            GateCause::Risk(own) => Some(risk::headline_clause(own)),
             _ => None,
         });
     let head = answer_for_goal("NOT DONE", report) + ": ";
     match cause {
-        Some(cause) => Line::new(head).with([cause]).with(leaving_clauses(report)),
+        Some(cause) => Line::new(head).with([cause]).with(leaving_node_clauses(report)),
         None => unfinished_line(head, report, pools),
     }
 }
@@ -239,8 +240,8 @@ fn unconfirmed_line(head: &str, report: &Judgement, pools: &Pools<'_>) -> Line {
         .with(arrived.map(|_| format!("the control plane {}", control_plane_version_phrase(report))))
         .with(nodes_below_goal(report))
         .with(unread_version_clauses(report))
-        .with(out_today(report, pools))
-        .with(leaving_clauses(report))
+        .with(out_of_policy_today_clause(report, pools))
+        .with(leaving_node_clauses(report))
 }
 
 /// The clauses about the unread versions that make it unknown what is left.
@@ -266,7 +267,7 @@ fn cordoned_clause(report: &Judgement) -> Option<Clause> {
     nodes_in_state(report.cordoned_hosts.iter(), "cordoned")
 }
 
-fn leaving_clauses(report: &Judgement) -> impl Iterator<Item = Clause> {
+fn leaving_node_clauses(report: &Judgement) -> impl Iterator<Item = Clause> {
     let is_left = |node: &&String| report.rest.as_ref().is_some_and(|rest| rest.is_left(node));
     let (left, others): (Vec<_>, Vec<_>) = report.leaving.iter().partition(is_left);
     nodes_in_state(left.into_iter(), LEFT_AND_LEAVING)

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::line::Clause;
-use super::numbers::{and, count, of};
+use super::numbers::{count, join_with_and, of};
 use super::pools::Pools;
 use super::under_way::UnderWay;
 use crate::inventory::component::Component;
@@ -76,7 +76,13 @@ pub(in crate::render) fn postponed_nodes_note(report: &Judgement) -> Option<Stri
 /// The remark that some components do not show the goal's build: "build … was not seen on kubelets".
 pub(super) fn unseen_build_note(rest: &Rest) -> Option<String> {
     let names: Vec<String> = rest.without_build.iter().map(|it| format!("{it}s")).collect();
-    (!names.is_empty()).then(|| format!("build {} was not seen on {}", rest.goal.suffix(), and(&names)))
+    (!names.is_empty()).then(|| {
+        format!(
+            "build {} was not seen on {}",
+            rest.goal.suffix(),
+            join_with_and(&names)
+        )
+    })
 }
 
 /// The remark that the patch version of some components is unknown: "the patch of kube-apiserver is unknown", with
@@ -90,7 +96,7 @@ pub(super) fn unknown_patch(report: &Judgement, rest: &Rest) -> Option<String> {
     } else {
         ""
     };
-    (!names.is_empty()).then(|| format!("the patch of {} is unknown{why}", and(&names)))
+    (!names.is_empty()).then(|| format!("the patch of {} is unknown{why}", join_with_and(&names)))
 }
 
 /// The state of a patch upgrade while a kube-apiserver lacks the patch: "cp-1 is done, cp-2 and cp-3 remain".
@@ -140,7 +146,7 @@ pub(super) fn nodes_below_goal(report: &Judgement) -> Option<String> {
 /// The clauses for what has not met the goal: "kube-controller-manager and kube-scheduler run 1.31", "pool web (3
 /// nodes) runs 1.31 to 1.32.1".
 pub(super) fn not_at_goal_clauses(rest: &Rest, pools: &Pools<'_>) -> Vec<Clause> {
-    let version = |lag: &Lag| lag.release.up_to_difference(rest.goal.release);
+    let version = |lag: &Lag| lag.release.shortened_to_differ_from(rest.goal.release);
     let (of_nodes, mut others): (Vec<_>, Vec<_>) = rest.left.iter().partition(|(lag, _)| lag.is_of_node);
     let vendor = waiting_for_vendor_note(rest);
     others.retain(|(lag, _)| vendor.is_none() || lag.component != Component::KubeApiserver);
@@ -149,7 +155,7 @@ pub(super) fn not_at_goal_clauses(rest: &Rest, pools: &Pools<'_>) -> Vec<Clause>
     let by_version = grouped(others.iter().map(|(lag, _)| (version(lag), lag.component.name())));
     let components = by_version.into_iter().map(|(version, names)| {
         let said = |who: String| format!("{who} {} {version}", run_or_runs(names.len() > 1));
-        Clause::with_short_form(said(and(&names)), said(super::names(&names, 1)))
+        Clause::with_short_form(said(join_with_and(&names)), said(super::names(&names, 1)))
     });
     let mut clauses: Vec<Clause> = vendor.map(Clause::from).into_iter().chain(components).collect();
     let mut named = BTreeSet::new();
@@ -168,7 +174,7 @@ pub(super) fn not_at_goal_clauses(rest: &Rest, pools: &Pools<'_>) -> Vec<Clause>
         };
         clauses.extend((!nodes.is_empty()).then(|| {
             Clause::with_short_form(
-                said(pools.phrase(&nodes), pools.are_several(&nodes)),
+                said(pools.phrase(&nodes), pools.is_phrase_plural(&nodes)),
                 said(count(nodes.len(), "node"), nodes.len() > 1),
             )
         }));

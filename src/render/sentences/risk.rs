@@ -7,7 +7,7 @@ use super::line::Clause;
 use super::numbers::{count, names, numbers, of};
 use crate::advice::EtcdPatchBy;
 use crate::inventory::component::COMPONENT_NAMESPACE;
-use crate::inventory::daemon_set::object_of_pod;
+use crate::inventory::daemon_set::kind_and_name_for_kubectl;
 use crate::inventory::extras::{BudgetOperator, ExtraList};
 use crate::inventory::gap::Grant;
 use crate::inventory::health::{OperatorState, UnwellOperator};
@@ -79,7 +79,7 @@ fn worker_health_title(risk: &Risk) -> Option<String> {
         Evidence::KubeProxy { first, .. } if nodes.is_empty() => {
             format!(
                 "kube-proxy in {} {}",
-                object_of_pod(&first.pod),
+                kind_and_name_for_kubectl(&first.pod),
                 container_trouble(first)
             )
         }
@@ -262,7 +262,7 @@ pub(in crate::render) fn title_without_nodes(risk: &Risk) -> String {
 
 /// A risk as a clause of the first line: its [`title`], and a short form without the nodes. It follows a colon, so
 /// only a name keeps its capital.
-pub(super) fn clause(risk: &Risk) -> Clause {
+pub(super) fn headline_clause(risk: &Risk) -> Clause {
     let begins_with_name = match &risk.evidence {
         Evidence::CgroupV1 { sign, .. } => *sign != CgroupEvidence::Label,
         Evidence::OperatorBudgets { operator, .. } => *operator != BudgetOperator::CloudNativePg,
@@ -286,7 +286,7 @@ pub(super) fn clause(risk: &Risk) -> Clause {
 }
 
 /// The text by which to find this risk in a line: the [`title`] without its first letter, which may have either case.
-pub(super) fn mention(risk: &Risk) -> String {
+pub(super) fn title_without_first_letter(risk: &Risk) -> String {
     title(risk).chars().skip(1).collect()
 }
 
@@ -511,12 +511,12 @@ fn kubeadm_etcd_remedy(needs: &semver::Version, patch: EtcdPatchBy) -> String {
     }
 }
 
-fn budget_remedy(is_uncounted: bool, cordoned: &[String], then: Option<&str>) -> String {
-    let cause = (!is_uncounted && !cordoned.is_empty()).then(|| {
+fn budget_remedy(has_uncountable_pods: bool, cordoned: &[String], then: Option<&str>) -> String {
+    let cause = (!has_uncountable_pods && !cordoned.is_empty()).then(|| {
         let nodes = names(cordoned, NAMES);
         format!("If its pods are pending, they may be waiting for a cordoned node: {nodes}.")
     });
-    let remedy = if is_uncounted {
+    let remedy = if has_uncountable_pods {
         "Kubernetes cannot count the pods of this PDB, as when one belongs to a Job or KubeVirt, so more replicas or another percentage \
          do not help. If only some of its pods are such pods, give it a selector that leaves them out. If they have finished, \
          delete them: a finished pod counts until it is deleted. Or give it minAvailable as a whole number, in place of \
@@ -559,7 +559,7 @@ const fn not_ready_remedy(why: &NotReady) -> &'static str {
 const CGROUP_VERSION: &str = "stat -fc %T /sys/fs/cgroup/";
 
 /// The kubectl command that shows whether the risk still exists; with `flags`, it connects to the same cluster.
-pub(crate) fn verify(risk: &Risk, flags: &str) -> Option<String> {
+pub(crate) fn command_to_verify_risk(risk: &Risk, flags: &str) -> Option<String> {
     Some(match &risk.evidence {
         Evidence::Budget { namespace, name, .. } => {
             let (budget, namespace) = (shell_word(&format!("pdb/{name}")), shell_word(namespace));
@@ -626,7 +626,7 @@ pub(crate) fn unchecked(unchecked: &Unchecked) -> String {
 }
 
 /// The kubectl command that checks by hand what could not be checked.
-pub(crate) fn unchecked_verify(unchecked: &Unchecked, flags: &str) -> String {
+pub(crate) fn command_to_check_by_hand(unchecked: &Unchecked, flags: &str) -> String {
     match unchecked.0 {
         _ if unchecked.is_about_drains() => format!("kubectl get poddisruptionbudgets -A{flags}"),
         Why::Failed(ExtraList::ControllerLeases, _) | Why::NoControllerLeases => {
@@ -639,7 +639,7 @@ pub(crate) fn unchecked_verify(unchecked: &Unchecked, flags: &str) -> String {
 }
 
 /// The commands that grant the missing right, if the request was forbidden to a user who is logged in.
-pub(crate) fn unchecked_grant(unchecked: &Unchecked) -> Option<String> {
+pub(crate) fn commands_to_grant_missing_access(unchecked: &Unchecked) -> Option<String> {
     let Why::Failed(list, fault @ ReadFault::Status { code: 403, user, .. }) = &unchecked.0 else {
         return None;
     };

@@ -97,7 +97,7 @@ pub(super) fn too_far_remedy(found: &TooFarBack) -> String {
     )
 }
 
-pub(super) fn offer_title(offer: &WayBack) -> String {
+pub(super) fn rollback_offer_title(offer: &WayBack) -> String {
     let name = offer.name;
     match offer.offered {
         Offered::Yes if !crate::platforms::supports_downgrade(name) => {
@@ -114,14 +114,19 @@ pub(super) fn offer_title(offer: &WayBack) -> String {
     }
 }
 
-pub(super) fn offer_detail(offer: &WayBack) -> String {
+pub(super) fn rollback_offer_detail(offer: &WayBack) -> String {
     format!("{} ({})", offer.terms, offer.date)
 }
 
 /// Whether the platform offers a rollback, in one line.
 impl fmt::Display for WayBack {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", offer_title(self), offer_detail(self))
+        write!(
+            f,
+            "{}: {}",
+            rollback_offer_title(self),
+            rollback_offer_detail(self)
+        )
     }
 }
 

@@ -1,7 +1,7 @@
 //! The lines of a plan step. Each pool has its own line, with its own version and deadline.
 
-use super::numbers::{and, count, names};
-use super::plan::{reason, reason_brief};
+use super::numbers::{count, join_with_and, names};
+use super::plan::{reason_brief, step_reason_text};
 use super::pools::pool_with_node_count;
 use crate::advice::{PoolMove, StepAdvice};
 use crate::inventory::Workload;
@@ -9,7 +9,7 @@ use crate::inventory::component::Component;
 use crate::lists::grouped;
 use crate::plan::steps::{Reason, Step, StepKind};
 use crate::render::advice::{pool_versions, replaced_nodes_note, step_versions, why_pool_moves};
-use crate::render::node_rows::unpooled;
+use crate::render::node_rows::no_pool_label;
 use crate::report::Judgement;
 
 /// Beyond this many pools or DaemonSets, those with the same version and deadline share a line.
@@ -54,14 +54,17 @@ pub(in crate::render) fn lines_of_steps(
             let pools = advice.map_or(&[][..], StepAdvice::pools).iter();
             lines_of_pools(
                 pools.filter(|pool| keep(pool.name())).collect(),
-                unpooled(&report.nodes),
+                no_pool_label(&report.nodes),
             )
         }
         StepKind::KubeProxy => lines_of_daemon_sets(report, steps),
         StepKind::Hop if step.to < step.from => {
             vec![line("kube-apiserver", "one after the other".to_owned())]
         }
-        StepKind::Hop => vec![line("control plane", hop_remarks(report, step).join("; "))],
+        StepKind::Hop => vec![line(
+            "control plane",
+            control_plane_upgrade_remarks(report, step).join("; "),
+        )],
         StepKind::Emulation => vec![line("emulated version", "no binary changes".to_owned())],
         StepKind::ControlPlane => vec![line(
             step.component
@@ -106,13 +109,18 @@ pub(in crate::render) fn step_reasons(report: &Judgement, step: &Step) -> Vec<St
         .map_or(&[][..], StepAdvice::pools);
     if step.kind != StepKind::Kubelets {
         return has_numbers(&step.reason)
-            .then(|| reason(&step.reason))
+            .then(|| step_reason_text(&step.reason))
             .into_iter()
             .collect();
     }
     let pools = pools.iter().filter(|pool| has_numbers(pool.reason()));
-    let unpooled = unpooled(&report.nodes);
-    let by_reason = grouped(pools.map(|pool| (reason(pool.reason()), pool.name().unwrap_or(unpooled))));
+    let no_pool_label = no_pool_label(&report.nodes);
+    let by_reason = grouped(pools.map(|pool| {
+        (
+            step_reason_text(pool.reason()),
+            pool.name().unwrap_or(no_pool_label),
+        )
+    }));
     by_reason
         .into_iter()
         .map(|(why, pools)| format!("{}: {why}", names(&pools, OWN_LINES)))
@@ -120,7 +128,7 @@ pub(in crate::render) fn step_reasons(report: &Judgement, step: &Step) -> Vec<St
 }
 
 /// The remarks on a control plane upgrade: what it finishes, what moves with it, and its warnings.
-fn hop_remarks(report: &Judgement, step: &Step) -> Vec<String> {
+fn control_plane_upgrade_remarks(report: &Judgement, step: &Step) -> Vec<String> {
     let finishes = (step.reason == Reason::FinishHop).then(|| {
         format!(
             "finishes the running upgrade; until then, upgrade no further node to {}",
@@ -138,19 +146,19 @@ fn hop_remarks(report: &Judgement, step: &Step) -> Vec<String> {
     };
     let kube_proxy = (!step.workloads.is_empty()).then(|| "kube-proxy".to_owned());
     let moved: Vec<String> = nodes.into_iter().chain(kube_proxy).collect();
-    let with = (!moved.is_empty()).then(|| format!("with {}", and(&moved)));
+    let with = (!moved.is_empty()).then(|| format!("with {}", join_with_and(&moved)));
     let vendor = report.rest.as_ref().and_then(|rest| rest.awaited_vendor);
     let vendor = vendor.map(|name| format!("{name} chooses the time"));
     finishes
         .into_iter()
         .chain(vendor)
         .chain(with)
-        .chain(hop_warnings(report, step))
+        .chain(control_plane_upgrade_warnings(report, step))
         .collect()
 }
 
 /// What must be known before a control plane upgrade, even where the plan is not shown.
-pub(in crate::render) fn hop_warnings(report: &Judgement, step: &Step) -> Vec<String> {
+pub(in crate::render) fn control_plane_upgrade_warnings(report: &Judgement, step: &Step) -> Vec<String> {
     let Some(advice) = report.advice().step(step.number) else {
         return Vec::new();
     };
@@ -161,7 +169,7 @@ pub(in crate::render) fn hop_warnings(report: &Judgement, step: &Step) -> Vec<St
     is_final.into_iter().chain(nodes).collect()
 }
 
-fn lines_of_pools(mut pools: Vec<&PoolMove>, unpooled: &str) -> Vec<StepLine> {
+fn lines_of_pools(mut pools: Vec<&PoolMove>, no_pool_label: &str) -> Vec<StepLine> {
     let shares_lines = pools.len() > OWN_LINES;
     pools.sort_by_key(|pool| pool.urgency());
     let keyed = pools.into_iter().map(|pool| {
@@ -173,7 +181,7 @@ fn lines_of_pools(mut pools: Vec<&PoolMove>, unpooled: &str) -> Vec<StepLine> {
         let subject = match (pools.len(), pools[0].name()) {
             (1, name) => format!(
                 "pool {}",
-                pool_with_node_count(name.unwrap_or(unpooled), nodes, pools[0].of())
+                pool_with_node_count(name.unwrap_or(no_pool_label), nodes, pools[0].of())
             ),
             (many, _) => format!("{} ({})", count(many, "pool"), count(nodes, "node")),
         };

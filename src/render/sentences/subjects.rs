@@ -1,6 +1,6 @@
 //! Names the nodes and instances that a finding is about.
 
-use super::numbers::{list, named, of};
+use super::numbers::{count_of_items_to_list, list, of};
 use crate::inventory::component::Component;
 use crate::policy::evidence::{Group, Subject};
 
@@ -17,7 +17,7 @@ pub(super) fn subject_names(subjects: &[Subject]) -> String {
     list(
         subjects
             .iter()
-            .take(named(subjects.len(), NAMES))
+            .take(count_of_items_to_list(subjects.len(), NAMES))
             .map(Subject::name),
         subjects.len(),
     )

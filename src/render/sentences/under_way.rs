@@ -1,7 +1,7 @@
 //! An upgrade of several control plane hosts that is half done. It is reported as progress, although an upgraded host
 //! is out of policy until the others are upgraded too.
 
-use super::numbers::{and, count};
+use super::numbers::{count, join_with_and};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::lists::grouped;
@@ -105,7 +105,7 @@ impl<'a> UnderWay<'a> {
             let who = if is_many && !hosts.is_empty() {
                 count(hosts.len(), std::mem::replace(&mut noun, "node"))
             } else {
-                and(hosts)
+                join_with_and(hosts)
             };
             (!hosts.is_empty()).then(|| format!("{who} {}", if hosts.len() == 1 { one } else { several }))
         };

@@ -1,10 +1,10 @@
 //! The verdict in one line, today's state, the gate, and the assumptions.
 
 use super::cluster::cluster;
-use super::gap::gap_in;
-use super::numbers::{count, names, of, thousands};
+use super::gap::gap_texts_for_report;
+use super::numbers::{count, names, of, with_thousands_separators};
 use super::rollback::target;
-use super::waivers::{acceptances, in_force};
+use super::waivers::{lines_of_waivers_in_force, waivers_in_force};
 use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::render::escape::visible;
@@ -29,7 +29,7 @@ pub fn verdict(report: &Judgement) -> String {
         (None, Some(false)) => ("OUT OF POLICY today".to_owned(), now()),
         (None, None) => ("UNKNOWN today".to_owned(), now()),
     };
-    let keys = crate::lists::grouped(in_force(report).map(|it| (&it.waiver.key, ())));
+    let keys = crate::lists::grouped(waivers_in_force(report).map(|it| (&it.waiver.key, ())));
     let parts = [
         Some(format!("{head} by version skew")),
         Some(cluster(&report.source)),
@@ -53,7 +53,12 @@ pub fn verdict(report: &Judgement) -> String {
 
 fn managers_first_field(report: &Report) -> Option<String> {
     let managers = report.managers_blocking_target();
-    (!managers.is_empty()).then(|| format!("{} must be upgraded first", super::numbers::and(&managers)))
+    (!managers.is_empty()).then(|| {
+        format!(
+            "{} must be upgraded first",
+            super::numbers::join_with_and(&managers)
+        )
+    })
 }
 
 /// The field of the verdict line that counts the nodes to upgrade before the control plane reaches the target.
@@ -100,7 +105,7 @@ pub(crate) fn gap_counts(report: &Report) -> Option<String> {
     ];
     let said = weights.into_iter().filter(|(number, _)| *number > 0);
     let said: Vec<String> = said
-        .map(|(number, weight)| format!("{} {weight}", thousands(number)))
+        .map(|(number, weight)| format!("{} {weight}", with_thousands_separators(number)))
         .collect();
     (!said.is_empty()).then(|| said.join(", "))
 }
@@ -158,7 +163,7 @@ pub(super) fn partial_state_today(report: &Report) -> Option<String> {
 }
 
 /// The exit code, and the flags that decided it.
-pub(crate) fn exit_code(report: &Judgement) -> String {
+pub(crate) fn exit_code_explanation(report: &Judgement) -> String {
     let gate = report.gate;
     let threshold = gate.fail_on.map_or("never", Severity::name);
     let switches = [
@@ -174,9 +179,9 @@ pub(crate) fn exit_code(report: &Judgement) -> String {
     format!("exit code {} (--fail-on {threshold}{switches})", gate.exit_code)
 }
 
-pub(crate) fn gate(report: &Judgement) -> String {
+pub(crate) fn gate_description(report: &Judgement) -> String {
     let outcome = if report.gate.passed { "passes" } else { "fails" };
-    format!("gate {outcome}, {}", exit_code(report))
+    format!("gate {outcome}, {}", exit_code_explanation(report))
 }
 
 pub fn assumed(assumed: &Assumed) -> String {
@@ -189,7 +194,7 @@ pub fn assumed(assumed: &Assumed) -> String {
     format!("hypothetical: {selector} is checked as if it already ran {minor}{nodes}")
 }
 
-pub(crate) fn excluded(excluded: &Excluded) -> String {
+pub(crate) fn excluded_nodes_text(excluded: &Excluded) -> String {
     let Excluded { selector, nodes } = excluded;
     format!(
         "{selector} is excluded and not checked{}",
@@ -210,12 +215,12 @@ pub fn summary(report: &Judgement) -> Vec<String> {
     let gaps = report
         .not_assessed
         .iter()
-        .map(|it| gap_in(it, report))
+        .map(|it| gap_texts_for_report(it, report))
         .map(|text| format!("{}: {}", text.title, text.reason));
     std::iter::once(verdict(report))
         .chain(report.assumed.iter().map(assumed))
-        .chain(report.excluded.iter().map(excluded))
-        .chain(acceptances(report))
+        .chain(report.excluded.iter().map(excluded_nodes_text))
+        .chain(lines_of_waivers_in_force(report))
         .chain(gaps)
         .map(|line| visible(&line).into_owned())
         .collect()

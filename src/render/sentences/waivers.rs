@@ -1,6 +1,6 @@
 //! Texts for waivers: what is accepted, until when and why; and for an invalid waiver, how to correct it.
 
-use super::numbers::{more, named, names};
+use super::numbers::{count_of_items_to_list, more, names};
 use crate::policy::rules;
 use crate::report::{Accepted, GateCause, Report, WaiverState};
 use crate::risks::CHECKS;
@@ -11,19 +11,19 @@ const NAMES: usize = 5;
 const ENDED: usize = 3;
 
 /// A line for each waiver that is in force.
-pub(crate) fn acceptances(report: &Report) -> Vec<String> {
-    in_force(report).map(acceptance).collect()
+pub(crate) fn lines_of_waivers_in_force(report: &Report) -> Vec<String> {
+    waivers_in_force(report).map(waiver_line).collect()
 }
 
 /// The valid waivers.
-pub(in crate::render) fn in_force(report: &Report) -> impl Iterator<Item = &Accepted> {
+pub(in crate::render) fn waivers_in_force(report: &Report) -> impl Iterator<Item = &Accepted> {
     let accepted = report.accepted.iter();
     accepted.filter(|accepted| accepted.state == WaiverState::Accepted)
 }
 
 /// The line for a waiver in force: "accepted until 2026-12-31: version-skew/kubelet-current on gpu-1 · reason: the
 /// pool is replaced · by: ops".
-pub(crate) fn acceptance(accepted: &Accepted) -> String {
+pub(crate) fn waiver_line(accepted: &Accepted) -> String {
     let waiver = &accepted.waiver;
     let until = waiver.until.as_deref().unwrap_or("no date");
     let on = match accepted.nodes.as_slice() {
@@ -41,12 +41,12 @@ pub(crate) fn acceptance(accepted: &Accepted) -> String {
 
 /// The sentences about the expired waivers of these causes of a failing gate: the first few, and the number of the
 /// others.
-pub(in crate::render) fn run_out<'a>(
+pub(in crate::render) fn expired_waiver_sentences<'a>(
     report: &Report,
     causes: impl Iterator<Item = GateCause<'a>>,
 ) -> Vec<String> {
     let all = report.expired_waivers_for(causes);
-    let (shown, rest) = all.split_at(named(all.len(), ENDED));
+    let (shown, rest) = all.split_at(count_of_items_to_list(all.len(), ENDED));
     let rest = (!rest.is_empty()).then(|| format!("{} have ended", more(rest.len(), "waiver")));
     shown.iter().copied().map(expiry_sentence).chain(rest).collect()
 }

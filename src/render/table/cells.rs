@@ -45,7 +45,7 @@ pub(super) struct Cells<'a> {
     /// The width to which the pool beside a node is shortened.
     pub(super) pool_width: usize,
     /// The name of the nodes without a pool.
-    pub(super) unpooled: &'static str,
+    pub(super) no_pool_label: &'static str,
     pub(super) pool_sizes: HashMap<Option<&'a str>, usize>,
 }
 
@@ -68,30 +68,31 @@ impl<'a> Cells<'a> {
             Column::Node => {
                 let others = match row.len() - 1 {
                     0 => String::new(),
-                    others => format!(" +{}", sentences::thousands(others)),
+                    others => format!(" +{}", sentences::with_thousands_separators(others)),
                 };
                 let name = first.name.strip_suffix(self.domain).unwrap_or(&first.name);
                 let name = self.escape_and_shorten(name, self.name_width.saturating_sub(others.width()));
                 (name + &others, None)
             }
             Column::Pool if by_pool => {
-                let unpooled = if self.is_stable {
+                let no_pool_label = if self.is_stable {
                     "(no pool)"
                 } else {
-                    self.unpooled
+                    self.no_pool_label
                 };
                 (
-                    self.escape_and_shorten(first.pool.as_deref().unwrap_or(unpooled), self.name_width),
+                    self.escape_and_shorten(first.pool.as_deref().unwrap_or(no_pool_label), self.name_width),
                     None,
                 )
             }
             Column::Pool if self.is_stable && first.pool.is_none() => ("-".to_owned(), Some(Paint::Faint)),
             Column::Nodes => {
-                let shown = sentences::thousands(row.len());
+                let shown = sentences::with_thousands_separators(row.len());
                 match self.pool_sizes.get(&first.pool.as_deref()) {
-                    Some(&all) if all > row.len() => {
-                        plain(&format!("{shown} of {}", sentences::thousands(all)))
-                    }
+                    Some(&all) if all > row.len() => plain(&format!(
+                        "{shown} of {}",
+                        sentences::with_thousands_separators(all)
+                    )),
                     _ => plain(&shown),
                 }
             }
@@ -115,7 +116,7 @@ impl<'a> Cells<'a> {
                 (node_rows::good_until(first, self.report), Some(Paint::Bad))
             }
             Column::GoodUntil if self.is_stable => plain(&node_rows::good_until_field(first)),
-            _ => match column.node_value(first, self.report, self.unpooled) {
+            _ => match column.node_value(first, self.report, self.no_pool_label) {
                 Value::Read(text) if column == Column::Pool => {
                     (self.escape_and_shorten(&text, self.pool_width), None)
                 }
@@ -136,7 +137,9 @@ impl<'a> Cells<'a> {
     fn short_version(&self, raw: Option<&str>, minor: Option<Minor>) -> String {
         match (raw, minor) {
             (_, Some(minor)) if self.minors_only && Patch::of(self.report).is_none() => minor.to_string(),
-            (Some(raw), Some(_)) => node_rows::release(sentences::version(raw)).to_owned(),
+            (Some(raw), Some(_)) => {
+                node_rows::version_without_vendor_suffix(sentences::version(raw)).to_owned()
+            }
             (Some(raw), None) => sentences::version(raw).to_owned(),
             (None, _) => "?".to_owned(),
         }
@@ -179,7 +182,7 @@ fn status_cell(row: &[&NodeRow], by_pool: bool) -> Cell {
     ];
     let said = counts.into_iter().filter(|(number, _)| *number > 0);
     let said: Vec<String> = said
-        .map(|(number, state)| format!("{} {state}", sentences::thousands(number)))
+        .map(|(number, state)| format!("{} {state}", sentences::with_thousands_separators(number)))
         .collect();
     if said.is_empty() {
         return ("Ready".to_owned(), None);
@@ -195,7 +198,8 @@ pub(super) fn is_plainly_ready(node: &NodeRow) -> bool {
 pub(super) fn share_a_vendor<'a>(versions: impl Iterator<Item = &'a str>) -> bool {
     let mut vendors = versions.map(|raw| {
         let version = sentences::version(raw);
-        let suffix = version[node_rows::release(version).len()..].trim_start_matches(['-', '+']);
+        let suffix =
+            version[node_rows::version_without_vendor_suffix(version).len()..].trim_start_matches(['-', '+']);
         // The name ends at its build number. OpenShift has a commit and no name.
         let is_commit = suffix.len() >= 7 && suffix.bytes().all(|byte| byte.is_ascii_hexdigit());
         let name = suffix.split(|c: char| !c.is_ascii_alphabetic()).next();

@@ -104,7 +104,7 @@ fn no_match_message(report: &Report, style: &Style, shown: &Shown<'_>) -> String
     let pools = report
         .nodes
         .iter()
-        .map(|row| row.pool.as_deref().unwrap_or(shown.unpooled));
+        .map(|row| row.pool.as_deref().unwrap_or(shown.no_pool_label));
     let pools: BTreeSet<&str> = pools.collect();
     let begun = pools
         .iter()
@@ -115,7 +115,7 @@ fn no_match_message(report: &Report, style: &Style, shown: &Shown<'_>) -> String
         Some(meant) if meant != typed && !typed.contains([',', '!']) => format!(". Did you mean -l {meant}?"),
         _ => String::new(),
     };
-    let total = sentences::thousands(shown.total);
+    let total = sentences::with_thousands_separators(shown.total);
     format!("No nodes match {} (0 of {total}){hint}", style.row_flags())
 }
 
@@ -165,7 +165,7 @@ impl<'a> Matrix<'a> {
                 domain: "",
                 name_width: LONGEST,
                 pool_width: LONGEST,
-                unpooled: shown.unpooled,
+                no_pool_label: shown.no_pool_label,
                 pool_sizes,
             },
             columns,
@@ -441,7 +441,7 @@ impl<'a> Matrix<'a> {
             return Ok(());
         }
         let firsts = || self.rows().map(|row| row[0]);
-        let states = node_rows::states(firsts()).filter(|state| *state != CellState::NotJudged);
+        let states = node_rows::distinct_cell_states(firsts()).filter(|state| *state != CellState::NotJudged);
         let signs = states.map(|state| {
             format!(
                 "{} {}",
@@ -458,7 +458,7 @@ impl<'a> Matrix<'a> {
         let folded = folded.map(|others| {
             format!(
                 "+{}: {} (--no-fold)",
-                sentences::thousands(others),
+                sentences::with_thousands_separators(others),
                 sentences::more(others, "node")
             )
         });
@@ -471,6 +471,6 @@ impl<'a> Matrix<'a> {
             .chain(self.control_plane_kubelet_legend())
             .chain(details)
             .map(|part| page.theme.paint(&part, Paint::Faint));
-        page.fill_lines(0, 0, &legend.collect::<Vec<_>>(), "  ")
+        page.write_parts_wrapped(0, 0, &legend.collect::<Vec<_>>(), "  ")
     }
 }

@@ -6,7 +6,7 @@ use foldhash::HashSet;
 use super::cells::Row;
 use crate::lists::grouped;
 use crate::render::patch::Patch;
-use crate::render::sentences::{self, count, thousands};
+use crate::render::sentences::{self, count, with_thousands_separators};
 use crate::report::{CellState, Judgement, NodeRow, Severity};
 
 /// Returns a test for whether a node has a problem, or lacks the patch of the target. Every node is too old some day,
@@ -38,7 +38,7 @@ pub(super) fn remove_surplus_rows<'a>(rows: &mut Vec<Row<'a>>, at_most: usize) -
     let ranks = ranks.map(|(place, row)| (!pools.insert(&row[0].pool), row[0].ready != Some(false), place));
     let mut ranks: Vec<_> = ranks.collect();
     ranks.sort_unstable();
-    let surplus = ranks.split_off(sentences::named(rows.len(), at_most));
+    let surplus = ranks.split_off(sentences::count_of_items_to_list(rows.len(), at_most));
     let nodes = surplus
         .into_iter()
         .flat_map(|(.., place)| std::mem::take(&mut rows[place]));
@@ -104,7 +104,7 @@ fn not_ready_and_cordoned_counts(nodes: &[&NodeRow]) -> String {
     ];
     let counts = counts.into_iter().filter(|(number, _)| *number > 0);
     let said: Vec<String> = counts
-        .map(|(number, state)| format!("{} {state}", thousands(number)))
+        .map(|(number, state)| format!("{} {state}", with_thousands_separators(number)))
         .collect();
     if said.is_empty() {
         String::new()

@@ -64,7 +64,7 @@ impl<'a> Page<'a> {
         self.write_escaped("")
     }
 
-    fn fits(&self, columns: usize) -> bool {
+    fn fits_terminal_width(&self, columns: usize) -> bool {
         self.style.width.is_none_or(|width| columns <= width)
     }
 
@@ -80,7 +80,7 @@ impl<'a> Page<'a> {
     }
 
     /// Writes escaped parts, as many on each line as fit. A part is broken only if it is longer than a line.
-    pub(super) fn fill_lines(
+    pub(super) fn write_parts_wrapped(
         &mut self,
         margin: usize,
         hanging: usize,
@@ -93,7 +93,7 @@ impl<'a> Page<'a> {
             let indent = if lines.len() > 1 { margin + hanging } else { margin };
             match lines.last_mut() {
                 Some(line)
-                    if self.fits(
+                    if self.fits_terminal_width(
                         indent + display_width(line) + display_width(&between) + display_width(part),
                     ) =>
                 {
@@ -126,7 +126,7 @@ impl<'a> Page<'a> {
             Some(first) => *first = format!("{title}  {first}"),
             None => parts.push(title),
         }
-        self.fill_lines(0, hanging, &parts, " ")
+        self.write_parts_wrapped(0, hanging, &parts, " ")
     }
 
     pub(super) fn write_section(&mut self, section: &Section<'_>) -> io::Result<()> {
@@ -170,7 +170,7 @@ impl<'a> Page<'a> {
             .split_inclusive(". ")
             .map(|part| part.trim_end().to_owned())
             .collect();
-        self.fill_lines(margin, 0, &parts, " ")
+        self.write_parts_wrapped(margin, 0, &parts, " ")
     }
 
     fn write_item(&mut self, item: &Item<'_>) -> io::Result<()> {
@@ -194,7 +194,8 @@ impl<'a> Page<'a> {
         if let Some(key) = item.key {
             // Waivers and `explain` take a key without this prefix too.
             let short = key.strip_prefix("version-skew/").unwrap_or(key);
-            let fits = |key| self.fits(MARGIN + display_width(&parts[0]) + 2 + display_width(key));
+            let fits =
+                |key| self.fits_terminal_width(MARGIN + display_width(&parts[0]) + 2 + display_width(key));
             let key = if !fits(key) && fits(short) && !self.style.details {
                 short
             } else {
@@ -202,7 +203,7 @@ impl<'a> Page<'a> {
             };
             parts.push(theme.paint(&theme.plain(key), Paint::Faint));
         }
-        self.fill_lines(MARGIN, hanging, &parts, "  ")?;
+        self.write_parts_wrapped(MARGIN, hanging, &parts, "  ")?;
         self.write_facts(MARGIN + hanging, &item.facts)
     }
 
@@ -235,7 +236,8 @@ impl<'a> Page<'a> {
                 } else {
                     cells(line).join("  ")
                 };
-                let has_room = is_aligned(&line) && self.fits(margin + layout.column_start(2) + NARROWEST);
+                let has_room = is_aligned(&line)
+                    && self.fits_terminal_width(margin + layout.column_start(2) + NARROWEST);
                 let hanging = margin + if has_room { layout.column_start(2) } else { 2 };
                 let text = format!("{number:>width$} {}", text.trim_end(), width = margin - 1);
                 self.write_escaped(&theme.wrapped(&text, 0, hanging))?;
@@ -244,7 +246,11 @@ impl<'a> Page<'a> {
                         (Some(false), _) | (_, None) => usize::MAX,
                         (_, Some(width)) => width.saturating_sub(margin + 2),
                     };
-                    self.write_line(margin + 2, 0, &sentences::pools_within(&line.pools, room))?;
+                    self.write_line(
+                        margin + 2,
+                        0,
+                        &sentences::pool_list_within_width(&line.pools, room),
+                    )?;
                 }
             }
             self.write_facts(margin, &step.facts)?;
@@ -281,7 +287,7 @@ impl<'a> Page<'a> {
 
     fn write_instruction(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
         let mut line = format!("{label:LABEL$}");
-        for span in markup::spans(text) {
+        for span in markup::parse_spans(text) {
             let text = self.theme.plain(&span.plain());
             line += &if span.is_bold() {
                 self.theme.paint(&text, Paint::Strong)

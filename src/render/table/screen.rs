@@ -51,11 +51,11 @@ pub(in crate::render) fn write(
     for warning in sentences::impossible_assumptions(report) {
         page.write_painted(0, &warning, Paint::Newer)?;
     }
-    write_joined_by_dots(&mut page, &sentences::cluster_parts(report))?;
+    write_joined_by_dots(&mut page, &sentences::cluster_summary_parts(report))?;
     if style.details {
         page.write_facts(2, &sections::source_facts(report))?;
         let assumed = report.assumed.iter().map(sentences::assumed);
-        for line in assumed.chain(report.excluded.iter().map(sentences::excluded)) {
+        for line in assumed.chain(report.excluded.iter().map(sentences::excluded_nodes_text)) {
             page.write_line(2, 2, &line)?;
         }
     }
@@ -79,7 +79,7 @@ pub(in crate::render) fn write(
     }
     for advice in advice {
         // The command is not broken, so that it can be copied.
-        page.fill_lines(0, 0, &advice.map(|part| page.theme.plain(&part)), " ")?;
+        page.write_parts_wrapped(0, 0, &advice.map(|part| page.theme.plain(&part)), " ")?;
     }
     if let Some(drains) = sentences::drains_outside_plan(report) {
         page.write_line(0, 0, drains)?;
@@ -95,8 +95,8 @@ pub(in crate::render) fn write(
             },
         )?;
     }
-    let mut last = sentences::next(report, depth.is_brief());
-    last.push(sentences::not_checked(report.lacks_drain_check));
+    let mut last = sentences::next_command_hints(report, depth.is_brief());
+    last.push(sentences::what_is_not_checked(report.lacks_drain_check));
     write_joined_by_dots(&mut page, &last)?;
     let what_to_do = sentences::preflight::advice_after_stop(report);
     if !what_to_do.is_empty() {
@@ -110,7 +110,7 @@ pub(in crate::render) fn write(
 
 fn write_joined_by_dots(page: &mut Page<'_>, parts: &[String]) -> io::Result<()> {
     let parts: Vec<String> = parts.iter().map(|part| page.theme.plain(part)).collect();
-    page.fill_lines(0, 0, &parts, " · ")
+    page.write_parts_wrapped(0, 0, &parts, " · ")
 }
 
 /// Writes a line for each version in the control plane, unless all of it runs one minor. `--details` lists each instance.

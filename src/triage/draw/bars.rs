@@ -15,7 +15,7 @@ pub(super) fn counts_line<V: ToString + Copy>(counts: &BTreeMap<Option<V>, usize
         format!(
             "{} {times}{}",
             version_label(*minor),
-            sentences::thousands(*count)
+            sentences::with_thousands_separators(*count)
         )
     };
     counts.iter().map(text).collect::<Vec<_>>().join(", ")
@@ -28,7 +28,7 @@ pub(super) fn kubelet_counts_within(pool: &Pool, width: usize, utf8: bool) -> St
         let whole = counts_line(patches, utf8);
         return match patches.first_key_value() {
             Some((&oldest, &count)) if whole.width() > width && patches.len() > 1 => {
-                let others = sentences::thousands(pool.row.judged - count);
+                let others = sentences::with_thousands_separators(pool.row.judged - count);
                 format!(
                     "{} +{others} {}",
                     counts_line(&BTreeMap::from([(oldest, count)]), utf8),
@@ -51,7 +51,7 @@ pub(super) fn kubelet_counts_within(pool: &Pool, width: usize, utf8: bool) -> St
         _ => "other",
     };
     let most = counts_line(&BTreeMap::from([(*minor, *count)]), utf8);
-    let short = format!("{most} +{} {word}", sentences::thousands(others));
+    let short = format!("{most} +{} {word}", sentences::with_thousands_separators(others));
     if short.width() < whole.width() {
         short
     } else {

@@ -1,6 +1,6 @@
 //! The columns for pools, versions and nodes: headings, widths and cells.
 
-use super::columns::{Fit, Text};
+use super::columns::{ColumnSizing, Text};
 use super::{View, bars};
 use crate::render::node_rows;
 use crate::render::patch::Patch;
@@ -8,7 +8,7 @@ use crate::render::sentences;
 use crate::render::shortened::shortened;
 use crate::render::terminal_style::Paint;
 use crate::report::{CellState, NodeRow};
-use crate::triage::rows::{Column, Rows, worst_states};
+use crate::triage::rows::{Column, Rows, worst_states_now_and_per_hop};
 use crate::triage::tables::{Pair, Pool, without_vendor_suffixes};
 
 /// The heading of a column.
@@ -26,7 +26,7 @@ pub(super) fn column_heading(column: Column, view: &View<'_>) -> String {
         Column::Pair => "PAIR".to_owned(),
         Column::Now => "now".to_owned(),
         Column::Hop(place) => report.columns.get(place).map_or_default(ToString::to_string),
-        Column::Patch => view.tables.patch().map_or_default(Patch::release),
+        Column::Patch => view.tables.target_patch().map_or_default(Patch::release),
         Column::GoodUntil => "GOOD UNTIL".to_owned(),
         Column::ToUpgrade => "TO UPGRADE".to_owned(),
         Column::Cordoned => "CORDONED".to_owned(),
@@ -37,10 +37,14 @@ pub(super) fn column_heading(column: Column, view: &View<'_>) -> String {
 }
 
 /// The width of a column, and its priority.
-pub(super) fn column_width_and_priority(column: Column, view: &View<'_>, all: &[Column]) -> Fit {
+pub(super) fn column_width_and_priority(
+    column: Column,
+    view: &View<'_>,
+    all_columns: &[Column],
+) -> ColumnSizing {
     let widths = &view.tables.widths;
     // The cells of nodes also have numbers.
-    let of_nodes = all.contains(&Column::Pair);
+    let of_nodes = all_columns.contains(&Column::Pair);
     let mark = match (view.theme.is_utf8(), of_nodes) {
         (true, false) => 1,
         (true, true) => 6,
@@ -51,13 +55,13 @@ pub(super) fn column_width_and_priority(column: Column, view: &View<'_>, all: &[
         let widths = view.tables.pools.iter().map(|pool| text(pool).chars().count());
         widths.max().unwrap_or(0)
     };
-    let whole = Fit::unshrinkable;
+    let whole = ColumnSizing::unshrinkable;
     let fit = match column {
         Column::Node => whole(widths.node).shrinking_to(16),
         Column::Pool if of_nodes => whole(widths.pool).shrinking_to(10).with_priority(96),
         Column::Pool => whole(widths.pool).shrinking_to(12),
         Column::Nodes => {
-            let digits = widest(&|pool| sentences::thousands(pool.row.nodes));
+            let digits = widest(&|pool| sentences::with_thousands_separators(pool.row.nodes));
             if view.state.only_problems || !view.state.filter.is_empty() {
                 whole(2 * digits + " of ".len()).with_priority(95)
             } else {
@@ -95,7 +99,7 @@ pub(super) fn column_width_and_priority(column: Column, view: &View<'_>, all: &[
         Column::Kubelet => whole(widths.kubelet).shrinking_to(10).with_priority(97),
         Column::KubeProxy => whole(widths.kube_proxy).shrinking_to(10).with_priority(95),
         Column::Patch if of_nodes => whole("below".len()),
-        Column::Patch => whole(widest(&|pool| patch_cell(view, &pool.nodes).0)),
+        Column::Patch => whole(widest(&|pool| patch_status_cell(view, &pool.nodes).0)),
         Column::Pair => whole(4).with_priority(20),
         Column::Now => whole(mark).with_priority(80),
         Column::Hop(place) => {
@@ -115,7 +119,7 @@ pub(super) fn column_width_and_priority(column: Column, view: &View<'_>, all: &[
         Column::Zone => whole(widths.zone).shrinking_to(6).with_priority(10),
     };
     let title = unicode_width::UnicodeWidthStr::width(column_heading(column, view).as_str());
-    Fit {
+    ColumnSizing {
         width: fit.width.max(title),
         least: fit.least.max(title),
         ..fit
@@ -127,7 +131,7 @@ pub(super) fn is_selected(view: &View<'_>, rows: &Rows, row: usize) -> bool {
     if view.state.selected.is_empty() {
         return false;
     }
-    let nodes = rows.nodes(view.tables, row);
+    let nodes = rows.node_indexes_of_row(view.tables, row);
     let all = &view.tables.report.nodes;
     !nodes.is_empty()
         && nodes
@@ -136,54 +140,66 @@ pub(super) fn is_selected(view: &View<'_>, rows: &Rows, row: usize) -> bool {
 }
 
 /// The cell of a row in a column of this width.
-pub(super) fn cell(view: &View<'_>, rows: &Rows, row: usize, column: Column, width: usize) -> Text {
+pub(super) fn table_cell_text(
+    view: &View<'_>,
+    rows: &Rows,
+    row: usize,
+    column: Column,
+    width: usize,
+) -> Text {
     match rows {
-        _ if column == Column::Patch => patch_cell(view, rows.nodes(view.tables, row)),
+        _ if column == Column::Patch => patch_status_cell(view, rows.node_indexes_of_row(view.tables, row)),
         Rows::Pools(list) => {
             let (place, shown) = list[row];
             pool_cell(view, &view.tables.pools[place], shown, column, width)
         }
-        Rows::Pairs(_, list) => pair_cell(view, &list[row].nodes, column, width),
+        Rows::Pairs(_, list) => version_pair_cell(view, &list[row].nodes, column, width),
         Rows::Nodes(list) => node_cell(view, &view.tables.report.nodes[list[row]], column, width),
         Rows::Steps(_) | Rows::Instances(_) | Rows::Gaps(_) => (String::new(), None),
     }
 }
 
-fn patch_cell(view: &View<'_>, nodes: &[usize]) -> Text {
+fn patch_status_cell(view: &View<'_>, nodes: &[usize]) -> Text {
     let nodes = nodes.iter().map(|index| &view.tables.report.nodes[*index]);
-    let (text, is_below) = view.tables.patch().map_or_default(|patch| patch.cell(nodes));
+    let (text, is_below) = view
+        .tables
+        .target_patch()
+        .map_or_default(|patch| patch.cell(nodes));
     (text, is_below.then_some(Paint::Limit))
 }
 
 fn state_cell(view: &View<'_>, state: CellState) -> Text {
-    (view.theme.sign_of(state).to_owned(), Some(Paint::of_state(state)))
+    (
+        view.theme.symbol_for_state(state).to_owned(),
+        Some(Paint::of_state(state)),
+    )
 }
 
 /// The cell for a count. It is a dot or dash for 0, so that other numbers are easier to see.
 fn count_cell(view: &View<'_>, count: usize) -> Text {
     match count {
         0 => (view.theme.utf8_or_ascii("·", "-").to_owned(), Some(Paint::Faint)),
-        count => (sentences::thousands(count), Some(Paint::Limit)),
+        count => (sentences::with_thousands_separators(count), Some(Paint::Limit)),
     }
 }
 
-fn pool_cell(view: &View<'_>, pool: &Pool, shown: usize, column: Column, width: usize) -> Text {
+fn pool_cell(view: &View<'_>, pool: &Pool, shown_nodes: usize, column: Column, width: usize) -> Text {
     let row = &pool.row;
     match column {
         Column::Pool => (view.theme.printable(&pool.name), None),
         Column::KubeProxies if row.kube_proxies.is_empty() => ("-".to_owned(), Some(Paint::Faint)),
         Column::KubeProxies => (view.theme.printable(&bars::minors_text(&row.kube_proxies)), None),
-        Column::Why if pool.why.is_skew() => (pool.why.text(), Some(Paint::Bad)),
+        Column::Why if pool.why.involves_version_skew() => (pool.why.text(), Some(Paint::Bad)),
         Column::Why => (pool.why.text(), Some(Paint::Limit)),
-        Column::Nodes if shown < row.nodes => {
+        Column::Nodes if shown_nodes < row.nodes => {
             let text = format!(
                 "{} of {}",
-                sentences::thousands(shown),
-                sentences::thousands(row.nodes)
+                sentences::with_thousands_separators(shown_nodes),
+                sentences::with_thousands_separators(row.nodes)
             );
             (text, None)
         }
-        Column::Nodes => (sentences::thousands(row.nodes), None),
+        Column::Nodes => (sentences::with_thousands_separators(row.nodes), None),
         Column::Kubelets => {
             let text = bars::kubelet_counts_within(pool, width, view.theme.is_utf8());
             (text, (pool.stragglers > 0).then_some(Paint::Limit))
@@ -211,13 +227,13 @@ fn pool_cell(view: &View<'_>, pool: &Pool, shown: usize, column: Column, width: 
     }
 }
 
-fn pair_cell(view: &View<'_>, nodes: &[usize], column: Column, width: usize) -> Text {
+fn version_pair_cell(view: &View<'_>, nodes: &[usize], column: Column, width: usize) -> Text {
     let all = &view.tables.report.nodes;
     let count =
         |is: fn(&NodeRow) -> bool| count_cell(view, nodes.iter().filter(|&&node| is(&all[node])).count());
-    let (now, hops) = worst_states(&view.tables.report, nodes);
+    let (now, hops) = worst_states_now_and_per_hop(&view.tables.report, nodes);
     match column {
-        Column::Nodes => (sentences::thousands(nodes.len()), None),
+        Column::Nodes => (sentences::with_thousands_separators(nodes.len()), None),
         Column::Now => state_cell(view, now),
         Column::Hop(place) => hops
             .get(place)
@@ -239,8 +255,9 @@ fn node_cell(view: &View<'_>, node: &NodeRow, column: Column, width: usize) -> T
         None => ("-".to_owned(), Some(Paint::Faint)),
     };
     let cell = |cell: &crate::report::Cell| {
-        let mark = view.theme.sign_of(cell.state);
-        let text = node_rows::distances(cell).map_or_else(|| mark.to_owned(), |far| format!("{mark} {far}"));
+        let mark = view.theme.symbol_for_state(cell.state);
+        let text = node_rows::minors_behind_text(cell)
+            .map_or_else(|| mark.to_owned(), |far| format!("{mark} {far}"));
         (text, Some(Paint::of_state(cell.state)))
     };
     match column {
@@ -252,7 +269,7 @@ fn node_cell(view: &View<'_>, node: &NodeRow, column: Column, width: usize) -> T
                 None,
             )
         }
-        Column::Pool => optional(node.pool.as_deref().or(Some(view.tables.unpooled))),
+        Column::Pool => optional(node.pool.as_deref().or(Some(view.tables.no_pool_label))),
         Column::Zone => optional(node.zone.as_deref()),
         Column::Status => match node_rows::status(node) {
             "Ready" => ("Ready".to_owned(), None),
@@ -269,7 +286,7 @@ fn node_cell(view: &View<'_>, node: &NodeRow, column: Column, width: usize) -> T
                 .printable(&without_vendor_suffixes(&node_rows::kube_proxy(node))),
             None,
         ),
-        Column::Pair => (node_rows::pair_distance(node), None),
+        Column::Pair => (node_rows::kubelet_to_proxy_distance_text(node), None),
         Column::Now => cell(&node.now),
         Column::Hop(place) => node.hops.get(place).map_or_else(Default::default, cell),
         Column::GoodUntil => {

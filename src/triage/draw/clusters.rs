@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 
 use super::columns::{draw_cells, visible_rows};
-use super::page::{Page, Writer};
+use super::page::{Page, PageWriter};
 use super::theme::Theme;
 use crate::render::fleet::columns::Column;
 use crate::render::fleet::layout::{GAP, Layout};
@@ -61,11 +61,11 @@ pub(in crate::triage) fn draw_clusters(view: &ClustersView<'_>, theme: &Theme, b
         );
     }
     text(area.height - 1, &view.foot, Paint::Faint);
-    let mut page = Writer::new(*theme, width);
+    let mut page = PageWriter::new(*theme, width);
     let mut below = Rect::new(0, 2, area.width, area.height - 3);
     if view.shows_help {
-        for Binding { shown, does, .. } in bindings().filter(|binding| binding.is_for_clusters()) {
-            page.field(shown, does, None);
+        for Binding { shown, does, .. } in bindings().filter(|binding| binding.applies_to_cluster_list()) {
+            page.push_field(shown, does, None);
         }
     } else if let Some(index) = view.shown.get(view.cursor) {
         draw_cluster_table(
@@ -78,14 +78,14 @@ pub(in crate::triage) fn draw_clusters(view: &ClustersView<'_>, theme: &Theme, b
             buffer,
         );
         let cluster = &view.fleet.rows[*index];
-        page.text(
-            &row::line(cluster),
+        page.push_text(
+            &row::line_for_people(cluster),
             Some(Paint::of_verdict(row::shown_verdict(cluster))),
         );
         (below.y, below.height) = (below.bottom() - VERDICT_LINES, VERDICT_LINES);
         page.lines.truncate(usize::from(VERDICT_LINES));
     } else {
-        page.text("no cluster matches (Esc shows all)", Some(Paint::Faint));
+        page.push_text("no cluster matches (Esc shows all)", Some(Paint::Faint));
     }
     Page::new(page.lines, 0).draw(below, buffer, theme);
 }

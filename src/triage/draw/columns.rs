@@ -11,7 +11,7 @@ use crate::render::terminal_style::Paint;
 pub(super) type Text = (String, Option<Paint>);
 
 /// The width of a column, and its priority.
-pub(super) struct Fit {
+pub(super) struct ColumnSizing {
     /// The width for the whole text.
     pub(super) width: usize,
     /// The smallest useful width.
@@ -20,7 +20,7 @@ pub(super) struct Fit {
     pub(super) keep: u8,
 }
 
-impl Fit {
+impl ColumnSizing {
     /// The width of a column that is shown whole or not at all.
     pub(super) const fn unshrinkable(width: usize) -> Self {
         Self {
@@ -30,15 +30,18 @@ impl Fit {
         }
     }
 
-    pub(super) fn shrinking_to(self, least: usize) -> Self {
+    pub(super) fn shrinking_to(self, min_width: usize) -> Self {
         Self {
-            least: least.min(self.width),
+            least: min_width.min(self.width),
             ..self
         }
     }
 
-    pub(super) const fn with_priority(self, keep: u8) -> Self {
-        Self { keep, ..self }
+    pub(super) const fn with_priority(self, priority: u8) -> Self {
+        Self {
+            keep: priority,
+            ..self
+        }
     }
 }
 
@@ -46,7 +49,7 @@ impl Fit {
 pub(super) const IMPORTANT_PRIORITY: u8 = 50;
 
 /// The width of each column within `width`, 0 if it is left out; `gap` is the space between columns.
-pub(super) fn fit_column_widths(fits: &[Fit], width: usize, gap: usize) -> Vec<usize> {
+pub(super) fn fit_column_widths(fits: &[ColumnSizing], width: usize, gap: usize) -> Vec<usize> {
     let mut widths: Vec<usize> = fits.iter().map(|fit| fit.least.min(fit.width)).collect();
     let needed = |widths: &[usize]| -> usize {
         let shown = widths.iter().filter(|width| **width > 0).count();
@@ -103,8 +106,8 @@ pub(super) fn draw_cells(
 mod tests {
     use super::*;
 
-    fn fit(width: usize, least: usize, keep: u8) -> Fit {
-        Fit { width, least, keep }
+    fn fit(width: usize, least: usize, keep: u8) -> ColumnSizing {
+        ColumnSizing { width, least, keep }
     }
 
     #[test]

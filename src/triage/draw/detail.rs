@@ -4,32 +4,32 @@
 use super::columns::Text;
 use super::findings::{
     step_heading, step_lines, write_commands, write_findings, write_findings_of_nodes, write_risks,
-    write_work,
+    write_step_for_pool,
 };
-use super::page::Writer;
+use super::page::PageWriter;
 use super::{View, pool};
 use crate::plan::steps::{Plan, Step};
 use crate::render::advice::{rollback_cost, rollback_terms};
 use crate::render::terminal_style::Paint;
 use crate::render::{node_rows, sentences};
 use crate::report::{Cell, CellState, Evidence, FindingRow, NodeRow};
-use crate::triage::rows::{Rows, worst_states};
+use crate::triage::rows::{Rows, worst_states_now_and_per_hop};
 use crate::triage::tables::{NAMES, PairVersions};
-use crate::triage::work::Work;
+use crate::triage::work::StepTasks;
 
 /// The details of the row under the cursor.
-pub(super) fn details_page(view: &View<'_>, width: usize) -> Writer {
-    let mut page = Writer::new(view.theme, width);
-    let row = view.state.list().cursor;
+pub(super) fn details_page(view: &View<'_>, width: usize) -> PageWriter {
+    let mut page = PageWriter::new(view.theme, width);
+    let row = view.state.visible_list_level().cursor;
     if row < view.rows.len() {
         match view.rows {
             Rows::Pools(rows) => {
                 pool::write_pool_details(view, &view.tables.pools[rows[row].0], width, &mut page);
             }
             Rows::Pairs(name, pairs) => {
-                let pool = name.as_deref().unwrap_or(view.tables.unpooled);
+                let pool = name.as_deref().unwrap_or(view.tables.no_pool_label);
                 let PairVersions { kubelet, kube_proxy } = &pairs[row].versions;
-                page.heading(&format!(
+                page.push_heading(&format!(
                     "pool {pool}: kubelet {kubelet}, kube-proxy {kube_proxy}"
                 ));
                 write_node_group(view, &pairs[row].nodes, &mut page);
@@ -41,7 +41,7 @@ pub(super) fn details_page(view: &View<'_>, width: usize) -> Writer {
                 }
             }
             Rows::Instances(_) => write_instance(view, row, &mut page),
-            Rows::Gaps(_) => write_gap(view, row, &mut page),
+            Rows::Gaps(_) => write_unassessed_check(view, row, &mut page),
         }
     }
     page
@@ -96,7 +96,7 @@ pub(super) fn row_text(view: &View<'_>, row: usize) -> Text {
         }
         Rows::Gaps(_) => {
             let gap = &report.not_assessed[row];
-            let text = sentences::gap_in(gap, report);
+            let text = sentences::gap_texts_for_report(gap, report);
             let paint = if gap.required { Paint::Bad } else { Paint::Limit };
             (format!("{}: {}", text.title, text.reason), Some(paint))
         }
@@ -105,9 +105,9 @@ pub(super) fn row_text(view: &View<'_>, row: usize) -> Text {
 }
 
 /// Writes the worst state of these nodes at each minor, one on each line, with the number of nodes in that state.
-pub(super) fn write_worst_states(view: &View<'_>, nodes: &[usize], page: &mut Writer) {
+pub(super) fn write_worst_states(view: &View<'_>, nodes: &[usize], page: &mut PageWriter) {
     let report = &view.tables.report;
-    let (now, hops) = worst_states(report, nodes);
+    let (now, hops) = worst_states_now_and_per_hop(report, nodes);
     let count = |state: CellState, place: Option<usize>| {
         let is_so = |index: &&usize| {
             let row = &report.nodes[**index];
@@ -122,7 +122,7 @@ pub(super) fn write_worst_states(view: &View<'_>, nodes: &[usize], page: &mut Wr
     for (name, state, place) in
         today.chain(later.map(|(place, (minor, state))| (minor.to_string(), state, Some(place))))
     {
-        let mark = view.theme.sign_of(state);
+        let mark = view.theme.symbol_for_state(state);
         let meaning = node_rows::meaning(state);
         let said = if mark == meaning {
             String::new()
@@ -130,7 +130,7 @@ pub(super) fn write_worst_states(view: &View<'_>, nodes: &[usize], page: &mut Wr
             format!(" {meaning}")
         };
         let nodes = sentences::of(count(state, place), nodes.len(), "node");
-        page.field(
+        page.push_field(
             &name,
             &format!("{mark}{said}: {nodes}"),
             Some(Paint::of_state(state)),
@@ -139,30 +139,34 @@ pub(super) fn write_worst_states(view: &View<'_>, nodes: &[usize], page: &mut Wr
 }
 
 /// Writes the common properties of several nodes with the same versions, and their names.
-fn write_node_group(view: &View<'_>, nodes: &[usize], page: &mut Writer) {
+fn write_node_group(view: &View<'_>, nodes: &[usize], page: &mut PageWriter) {
     write_worst_states(view, nodes, page);
     let all = &view.tables.report.nodes;
     let names: Vec<&str> = nodes.iter().map(|index| all[*index].name.as_str()).collect();
-    page.field("nodes", &sentences::names(&names, 3 * NAMES), None);
+    page.push_field("nodes", &sentences::names(&names, 3 * NAMES), None);
     write_findings_of_nodes(view, nodes, page);
     if let Some(first) = nodes.first() {
         write_steps_of_node(view, &all[*first], page);
     }
 }
 
-fn write_step(view: &View<'_>, plan: &Plan, row: usize, page: &mut Writer) {
+fn write_step(view: &View<'_>, plan: &Plan, row: usize, page: &mut PageWriter) {
     let report = &view.base.report;
     let Some(step) = row.checked_sub(1).and_then(|place| plan.steps.get(place)) else {
-        page.heading("The plan");
-        page.text(&sentences::plan_heading(plan, &report.plan_facts), None);
+        page.push_heading("The plan");
+        page.push_text(&sentences::plan_heading(plan, &report.plan_facts), None);
         let pools = sentences::Pools::new(&report.nodes);
-        let outrun = (report.plan_facts.nodes_harmed_by_lag()).map(|it| sentences::outrun(it, &pools));
-        for line in sentences::possible_moves(report, plan)
-            .chain(outrun)
-            .chain(sentences::may_stay(&report.plan_facts, &pools))
-            .chain(sentences::plan_rest(plan, &pools, NAMES))
+        let lagging_nodes_warning =
+            (report.plan_facts.nodes_harmed_by_lag()).map(|it| sentences::lagging_nodes_warning(it, &pools));
+        for line in sentences::possible_extra_node_upgrades(report, plan)
+            .chain(lagging_nodes_warning)
+            .chain(sentences::note_on_optional_node_upgrades(
+                &report.plan_facts,
+                &pools,
+            ))
+            .chain(sentences::notes_after_plan_steps(plan, &pools, NAMES))
         {
-            page.text(&line, None);
+            page.push_text(&line, None);
         }
         write_risks(report.risks().iter(), page);
         let unnamed = report
@@ -172,30 +176,30 @@ fn write_step(view: &View<'_>, plan: &Plan, row: usize, page: &mut Writer) {
         write_findings(report, unnamed.cloned(), true, page);
         return;
     };
-    page.heading(&step_heading(step));
+    page.push_heading(&step_heading(step));
     for line in step_lines(&view.base.report, step) {
-        page.text(&line, None);
+        page.push_text(&line, None);
     }
     write_risks(report.risks_at(step.number), page);
-    let work = Work::of_whole_step(report, step);
+    let work = StepTasks::of_whole_step(report, step);
     write_commands(view, &work, true, page);
     for note in &step.notes {
-        page.field("note", &sentences::note(note, NAMES), Some(Paint::Limit));
+        page.push_field("note", &sentences::note(note, NAMES), Some(Paint::Limit));
     }
     let cost = report
         .advice()
         .step(step.number)
         .and_then(|advice| rollback_cost(step, advice));
-    page.field("rollback", &cost.unwrap_or_default(), None);
-    page.field(
+    page.push_field("rollback", &cost.unwrap_or_default(), None);
+    page.push_field(
         "terms",
         &rollback_terms(report.advice(), step).unwrap_or_default(),
         None,
     );
     let mut sources: Vec<&str> = work.tasks.iter().map(|task| task.source()).collect();
     sources.dedup();
-    page.field("source", sources.join(" ").trim(), Some(Paint::Faint));
-    page.field("nodes", &sentences::names(&step.nodes, NAMES), None);
+    page.push_field("source", sources.join(" ").trim(), Some(Paint::Faint));
+    page.push_field("nodes", &sentences::names(&step.nodes, NAMES), None);
 }
 
 /// The findings about an instance, with its own numbers.
@@ -213,14 +217,14 @@ fn findings_of_instance<'a>(view: &'a View<'_>, row: usize) -> impl Iterator<Ite
     })
 }
 
-fn write_instance(view: &View<'_>, row: usize, page: &mut Writer) {
+fn write_instance(view: &View<'_>, row: usize, page: &mut PageWriter) {
     let report = &view.tables.report;
     let one = &report.control_plane.instances[row];
-    page.heading(&format!("{} {}", one.component, one.name));
-    page.field("version", &sentences::instance_version(one), None);
-    page.field("node", one.node.as_deref().unwrap_or("-"), None);
-    page.field("read from", sentences::instance_source(one.from), None);
-    page.field("image", one.image.as_deref().unwrap_or(""), None);
+    page.push_heading(&format!("{} {}", one.component, one.name));
+    page.push_field("version", &sentences::instance_version(one), None);
+    page.push_field("node", one.node.as_deref().unwrap_or("-"), None);
+    page.push_field("read from", sentences::instance_source(one.from), None);
+    page.push_field("image", one.image.as_deref().unwrap_or(""), None);
     write_findings(report, findings_of_instance(view, row), true, page);
     let moved = view
         .base
@@ -230,7 +234,7 @@ fn write_instance(view: &View<'_>, row: usize, page: &mut Writer) {
         .flat_map(|plan| &plan.steps);
     let moves_it = |step: &&Step| step.kind.moves_apiservers() || step.component == Some(one.component);
     for step in moved.filter(moves_it) {
-        page.field(
+        page.push_field(
             &format!("step {}", step.number),
             &step_lines(&view.base.report, step).join("; "),
             None,
@@ -238,29 +242,29 @@ fn write_instance(view: &View<'_>, row: usize, page: &mut Writer) {
     }
 }
 
-fn write_gap(view: &View<'_>, row: usize, page: &mut Writer) {
+fn write_unassessed_check(view: &View<'_>, row: usize, page: &mut PageWriter) {
     let report = &view.tables.report;
-    let text = sentences::gap_in(&report.not_assessed[row], report);
+    let text = sentences::gap_texts_for_report(&report.not_assessed[row], report);
     let paint = if text.required { Paint::Bad } else { Paint::Limit };
-    page.text(&text.title, Some(paint));
-    page.text(&text.reason, None);
-    page.field("objects", &sentences::names(&text.objects, 3 * NAMES), None);
+    page.push_text(&text.title, Some(paint));
+    page.push_text(&text.reason, None);
+    page.push_field("objects", &sentences::names(&text.objects, 3 * NAMES), None);
     if let Some(verify) = &text.verify {
-        page.heading("verify by hand (y copies it)");
-        page.command(verify);
+        page.push_heading("verify by hand (y copies it)");
+        page.push_command(verify);
     }
     if let Some(grant) = &text.grant {
-        page.heading("grant access");
-        page.text(&sentences::who_grants(&report.source), None);
+        page.push_heading("grant access");
+        page.push_text(&sentences::sentence_above_grant_commands(&report.source), None);
         for line in grant.lines() {
-            page.command(line);
+            page.push_command(line);
         }
     }
 }
 
-pub(super) fn write_node(view: &View<'_>, index: usize, page: &mut Writer) {
+pub(super) fn write_node(view: &View<'_>, index: usize, page: &mut PageWriter) {
     let node = &view.tables.report.nodes[index];
-    page.heading(&format!("node {}", node.name));
+    page.push_heading(&format!("node {}", node.name));
     let facts = [
         node.pool.as_ref().map(|pool| format!("pool {pool}")),
         node.zone.as_ref().map(|zone| format!("zone {zone}")),
@@ -270,22 +274,22 @@ pub(super) fn write_node(view: &View<'_>, index: usize, page: &mut Writer) {
         node.bound
             .then(|| "its kubelet is upgraded with the control plane".to_owned()),
     ];
-    page.text(&facts.into_iter().flatten().collect::<Vec<_>>().join(" · "), None);
+    page.push_text(&facts.into_iter().flatten().collect::<Vec<_>>().join(" · "), None);
     pool::write_node_problems(view, &[index], false, page);
-    page.field("kubelet", node_rows::kubelet(node), None);
+    page.push_field("kubelet", node_rows::kubelet(node), None);
     if node.kube_proxy.is_empty() {
-        page.field("kube-proxy", "none seen", Some(Paint::Faint));
+        page.push_field("kube-proxy", "none seen", Some(Paint::Faint));
     }
     for proxy in &node.kube_proxy {
         let version = proxy.version.as_deref().map_or("?", sentences::version);
-        page.field("kube-proxy", &format!("{version} · pod {}", proxy.pod), None);
-        page.field("image", proxy.image.as_deref().unwrap_or(""), Some(Paint::Faint));
+        page.push_field("kube-proxy", &format!("{version} · pod {}", proxy.pod), None);
+        page.push_field("image", proxy.image.as_deref().unwrap_or(""), Some(Paint::Faint));
     }
     if let Some(distance) = node.pair_distance {
         let apart = sentences::count(usize::from(distance), "minor version");
-        page.field("pair", &format!("{apart} apart"), None);
+        page.push_field("pair", &format!("{apart} apart"), None);
     }
-    page.field(
+    page.push_field(
         "good until",
         &node_rows::good_until(node, &view.tables.report),
         None,
@@ -297,9 +301,9 @@ pub(super) fn write_node(view: &View<'_>, index: usize, page: &mut Writer) {
         .iter()
         .map(ToString::to_string)
         .zip(node.hops.iter());
-    page.heading("kubelet/kube-proxy minors behind");
+    page.push_heading("kubelet/kube-proxy minors behind");
     for (name, cell) in std::iter::once((heading, &node.now)).chain(later) {
-        page.field(
+        page.push_field(
             &name,
             &describe_cell(view, cell),
             Some(Paint::of_state(cell.state)),
@@ -311,8 +315,8 @@ pub(super) fn write_node(view: &View<'_>, index: usize, page: &mut Writer) {
 
 /// A cell with its sign, its numbers and their meaning.
 fn describe_cell(view: &View<'_>, cell: &Cell) -> String {
-    let mark = view.theme.sign_of(cell.state);
-    let numbers = node_rows::distances(cell).unwrap_or_default();
+    let mark = view.theme.symbol_for_state(cell.state);
+    let numbers = node_rows::minors_behind_text(cell).unwrap_or_default();
     let meaning = match node_rows::meaning(cell.state) {
         meaning if meaning == mark => "",
         meaning => meaning,
@@ -320,7 +324,7 @@ fn describe_cell(view: &View<'_>, cell: &Cell) -> String {
     format!("{mark} {numbers} {meaning}").trim_end().to_owned()
 }
 
-pub(super) fn write_steps_of_node(view: &View<'_>, node: &NodeRow, page: &mut Writer) {
+pub(super) fn write_steps_of_node(view: &View<'_>, node: &NodeRow, page: &mut PageWriter) {
     let moved = view
         .base
         .report
@@ -331,9 +335,9 @@ pub(super) fn write_steps_of_node(view: &View<'_>, node: &NodeRow, page: &mut Wr
         step.nodes.contains(&node.name) || step.kube_proxy_of.contains(&node.name)
     };
     for step in moved.filter(moves_it) {
-        write_work(
+        write_step_for_pool(
             view,
-            &Work::of(&view.base.report, step, node.pool.as_deref()),
+            &StepTasks::of_step_for_pool(&view.base.report, step, node.pool.as_deref()),
             false,
             page,
         );
@@ -344,7 +348,7 @@ pub(super) fn write_steps_of_node(view: &View<'_>, node: &NodeRow, page: &mut Wr
         .whole_plan()
         .map_or(&[][..], |plan| &plan.optional);
     if optional.contains(&node.name) {
-        page.field(
+        page.push_field(
             "not moved",
             "may still run an older, supported version after the upgrade",
             None,

@@ -19,7 +19,7 @@ pub(super) fn draw_legend(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let worst = pools.flat_map(|pool| pool.hops.iter().copied().chain([pool.now]));
     let states: BTreeSet<CellState> = worst.chain([CellState::Ok, CellState::AtLimit]).collect();
     let entries = states.into_iter().filter_map(|state| {
-        let (mark, meaning) = (view.theme.sign_of(state), node_rows::meaning(state));
+        let (mark, meaning) = (view.theme.symbol_for_state(state), node_rows::meaning(state));
         let mark = (mark != meaning).then(|| view.theme.span(mark, Some(Paint::of_state(state))))?;
         Some([
             mark,
@@ -41,7 +41,7 @@ pub(super) fn draw_checklist_warning(view: &View<'_>, area: Rect, buffer: &mut B
     buffer.set_string(area.x, area.y, text, view.theme.style_for(Some(Paint::Limit)));
 }
 
-pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
+pub(super) fn draw_footer(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let width = usize::from(area.width);
     let y = area.bottom() - 1;
     let state = view.state;
@@ -93,7 +93,7 @@ fn key_hints(view: &View<'_>) -> Vec<Hint> {
         ("s", "sort"),
         ("Space", "select"),
     ];
-    let copy = match &state.list().screen {
+    let copy = match &state.visible_list_level().screen {
         _ if !state.selected.is_empty() => ("y", "copy names"),
         Screen::Nodes(_) => ("y", "copy name"),
         Screen::Versions(_) => ("y", "copy names"),

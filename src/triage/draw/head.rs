@@ -17,7 +17,7 @@ use crate::triage::rows::{self, Rows};
 use crate::triage::state::{Freshness, Screen, State, Tab};
 use crate::triage::tables::PairVersions;
 
-pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
+pub(super) fn draw_header(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let width = usize::from(area.width);
     let below = [
         target_line(view, width),
@@ -33,7 +33,7 @@ pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
 pub(super) fn verdict_lines(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
     let (theme, report) = (&view.theme, &view.tables.report);
     let (headline, below) = sentences::first_lines(report);
-    let (text, paint) = if view.state.is_imagined() {
+    let (text, paint) = if view.state.shows_hypothetical_cluster() {
         // A what-if gets neither the sign nor the colour of a real verdict.
         (what_if_verdict(view), Paint::Newer)
     } else if theme.is_utf8() {
@@ -43,8 +43,8 @@ pub(super) fn verdict_lines(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
         (headline, Paint::of_headline(report))
     };
     let (width, most) = (usize::from(area.width), usize::from(area.height / 5).max(1));
-    let mut wrapped = theme.wrapped(&text, width);
-    if !below.is_empty() && !view.state.is_imagined() {
+    let mut wrapped = theme.escape_and_wrap(&text, width);
+    if !below.is_empty() && !view.state.shows_hypothetical_cluster() {
         // Without a line of their own, these clauses continue the verdict.
         let separator = if wrapped.lines().count() < most { "" } else { ";" };
         wrapped = format!(
@@ -65,9 +65,9 @@ pub(in crate::triage) fn summary_after_exit(report: &Judgement, state: &State, t
     let (headline, below) = sentences::first_lines(report);
     let lines = [headline].into_iter().chain(below);
     let lines = lines
-        .chain([sentences::cluster_parts(report).join(" · ")])
+        .chain([sentences::cluster_summary_parts(report).join(" · ")])
         .chain(stale_notice(state));
-    let lines = lines.map(|line| theme.wrapped(&line, usize::from(state.size.0)) + "\n");
+    let lines = lines.map(|line| theme.escape_and_wrap(&line, usize::from(state.size.0)) + "\n");
     lines.collect()
 }
 
@@ -75,7 +75,7 @@ fn stale_notice(state: &State) -> Option<String> {
     let Freshness::Stale { seconds, why } = &state.freshness else {
         return None;
     };
-    let since = sentences::age(i64::try_from(*seconds).unwrap_or(i64::MAX));
+    let since = sentences::age_phrase(i64::try_from(*seconds).unwrap_or(i64::MAX));
     Some(format!("STALE, last read {since}: {why}"))
 }
 
@@ -198,7 +198,7 @@ fn cluster_name(view: &View<'_>, width: usize) -> String {
         all.len() - 1
     });
     let all: Vec<String> = all.into_iter().map(|name| view.theme.printable(name)).collect();
-    names::within(&all, width, view.theme.utf8_or_ascii("…", "...")).swap_remove(place)
+    names::shorten_names_to_width(&all, width, view.theme.utf8_or_ascii("…", "...")).swap_remove(place)
 }
 
 fn pane_tabs_line(view: &View<'_>, width: usize) -> Line<'static> {
@@ -222,7 +222,7 @@ fn pane_tabs_line(view: &View<'_>, width: usize) -> Line<'static> {
                 .style_for(Some(Paint::Strong))
                 .add_modifier(Modifier::REVERSED)
         } else {
-            view.theme.faint()
+            view.theme.faint_style()
         };
         spans.push(Span::styled(text, style));
     }
@@ -236,7 +236,9 @@ fn list_description_line(view: &View<'_>, width: usize) -> Line<'static> {
     for level in state.levels() {
         parts.push(match &level.screen {
             Screen::Pools => "pools".to_owned(),
-            Screen::Versions(pool) => format!("pool {}", pool.as_deref().unwrap_or(view.tables.unpooled)),
+            Screen::Versions(pool) => {
+                format!("pool {}", pool.as_deref().unwrap_or(view.tables.no_pool_label))
+            }
             Screen::Nodes(None) => "all nodes".to_owned(),
             Screen::Nodes(Some((_, PairVersions { kubelet, kube_proxy }))) => {
                 format!("kubelet {kubelet}, kube-proxy {kube_proxy}")
@@ -249,9 +251,9 @@ fn list_description_line(view: &View<'_>, width: usize) -> Line<'static> {
             Screen::ControlPlane => control_plane_summary(&view.tables.report),
             Screen::NotAssessed => "not assessed".to_owned(),
             Screen::Detail => {
-                let row = state.list().cursor;
+                let row = state.visible_list_level().cursor;
                 view.rows
-                    .key(view.tables, row)
+                    .row_identity(view.tables, row)
                     .unwrap_or_else(|| format!("row {}", row + 1))
             }
         });
@@ -259,7 +261,7 @@ fn list_description_line(view: &View<'_>, width: usize) -> Line<'static> {
     let mut text = parts.join(view.theme.utf8_or_ascii(" › ", " > "));
     let all = match view.rows {
         Rows::Pools(_) => Some((view.tables.pools.len(), "pool")),
-        Rows::Nodes(_) if state.list().screen == Screen::Nodes(None) => {
+        Rows::Nodes(_) if state.visible_list_level().screen == Screen::Nodes(None) => {
             Some((view.tables.report.nodes.len(), "node"))
         }
         Rows::Nodes(rows) => Some((rows.len(), "node")),
@@ -281,10 +283,14 @@ fn list_description_line(view: &View<'_>, width: usize) -> Line<'static> {
         let _ = write!(text, " · filter \"{}\"", state.filter);
     }
     if !state.selected.is_empty() {
-        let _ = write!(text, " · {} selected", sentences::thousands(state.selected.len()));
+        let _ = write!(
+            text,
+            " · {} selected",
+            sentences::with_thousands_separators(state.selected.len())
+        );
     }
-    let screen = &state.list().screen;
-    if let Some(sort) = rows::sort_index(screen).and_then(|place| state.sorts[place]) {
+    let screen = &state.visible_list_level().screen;
+    if let Some(sort) = rows::sort_slot_of_screen(screen).and_then(|place| state.sorts[place]) {
         let way = if sort.descending { " (descending)" } else { "" };
         let _ = write!(text, " · by {}{way}", cells::column_heading(sort.column, view));
     }

@@ -92,34 +92,39 @@ fn divide_screen(view: &View<'_>, area: Rect) -> Areas {
 }
 
 /// The height of the list if the details are below it; `None` if there is no room for both.
-fn height_above_details(view: &View<'_>, body: u16) -> Option<u16> {
+fn height_above_details(view: &View<'_>, body_height: u16) -> Option<u16> {
     // A filter does not move the details, so all rows count.
-    let (rows, share) = match &view.state.list().screen {
+    let (rows, share) = match &view.state.visible_list_level().screen {
         Screen::Plan => return None,
         Screen::Pools => {
-            let blocking = view.tables.pools.iter().filter(|pool| pool.why.is_skew()).count();
+            let blocking = view
+                .tables
+                .pools
+                .iter()
+                .filter(|pool| pool.why.involves_version_skew())
+                .count();
             let needed = u16::try_from(blocking + 1).unwrap_or(u16::MAX);
-            let share = needed.min(body.saturating_sub(POOL_DETAIL_LINES));
-            (view.tables.pools.len(), share.max(body * 2 / 5))
+            let share = needed.min(body_height.saturating_sub(POOL_DETAIL_LINES));
+            (view.tables.pools.len(), share.max(body_height * 2 / 5))
         }
         // A long list of nodes needs a small screen for itself.
-        Screen::Nodes(None) if body < 2 * MIN_SPLIT_HEIGHT => return None,
-        Screen::Nodes(None) => (view.tables.report.nodes.len(), body * 3 / 5),
-        _ => (view.rows.len(), body / 2),
+        Screen::Nodes(None) if body_height < 2 * MIN_SPLIT_HEIGHT => return None,
+        Screen::Nodes(None) => (view.tables.report.nodes.len(), body_height * 3 / 5),
+        _ => (view.rows.len(), body_height / 2),
     };
     let wanted = u16::try_from(rows + 1).unwrap_or(u16::MAX);
-    (body >= MIN_SPLIT_HEIGHT && view.rows.len() > 0).then_some(wanted.min(share))
+    (body_height >= MIN_SPLIT_HEIGHT && view.rows.len() > 0).then_some(wanted.min(share))
 }
 
-fn split_vertically(area: Rect, above: u16) -> (Rect, Rect) {
+fn split_vertically(area: Rect, top_height: u16) -> (Rect, Rect) {
     let below = Rect {
-        y: area.y + above,
-        height: area.height - above,
+        y: area.y + top_height,
+        height: area.height - top_height,
         ..area
     };
     (
         Rect {
-            height: above,
+            height: top_height,
             ..area
         },
         below,
@@ -160,10 +165,10 @@ pub(in crate::triage) fn draw(view: &View<'_>, buffer: &mut Buffer) {
         );
         return;
     }
-    head::draw(view, area, buffer);
+    head::draw_header(view, area, buffer);
     let places = divide_screen(view, area);
     if places.list.height > 0 {
-        list::draw(view, places.list, buffer);
+        list::draw_list(view, places.list, buffer);
     }
     if let Some(area) = places.under {
         list::draw_pools_below_plan(view, area, buffer);
@@ -172,11 +177,11 @@ pub(in crate::triage) fn draw(view: &View<'_>, buffer: &mut Buffer) {
         if area.y > places.list.y {
             let width = usize::from(area.width);
             let line = view.theme.utf8_or_ascii("─", "-").repeat(width);
-            buffer.set_stringn(area.x, area.y - 1, line, width, view.theme.faint());
+            buffer.set_stringn(area.x, area.y - 1, line, width, view.theme.faint_style());
         } else if places.list.height > 0 {
             let line = view.theme.utf8_or_ascii("│", "|");
             for y in area.y..area.bottom() {
-                buffer.set_stringn(area.x - 2, y, line, 1, view.theme.faint());
+                buffer.set_stringn(area.x - 2, y, line, 1, view.theme.faint_style());
             }
         }
         let page = detail::details_page(view, usize::from(area.width));
@@ -184,7 +189,7 @@ pub(in crate::triage) fn draw(view: &View<'_>, buffer: &mut Buffer) {
         let (lines, hint) = if is_open {
             (page.lines, "")
         } else {
-            (page.preview(usize::from(area.height)), ": i shows all")
+            (page.into_preview_lines(usize::from(area.height)), ": i shows all")
         };
         Page::new(lines, view.state.level().scroll)
             .with_hint(hint)
@@ -195,6 +200,6 @@ pub(in crate::triage) fn draw(view: &View<'_>, buffer: &mut Buffer) {
         Some(area) => foot::draw_legend(view, area, buffer),
         None => {}
     }
-    foot::draw(view, area, buffer);
-    overlay::draw(view, area, buffer);
+    foot::draw_footer(view, area, buffer);
+    overlay::draw_overlay(view, area, buffer);
 }

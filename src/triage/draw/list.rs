@@ -4,21 +4,27 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 
-use super::columns::{Fit, IMPORTANT_PRIORITY, Text, draw_cells, fit_column_widths, visible_rows};
+use super::columns::{ColumnSizing, IMPORTANT_PRIORITY, Text, draw_cells, fit_column_widths, visible_rows};
 use super::{View, cells, detail};
 use crate::render::terminal_style::Paint;
 use crate::triage::rows::{Column, Rows, columns, sort_pools_as_in_real_cluster};
 use crate::triage::state::Screen;
 
-pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
-    let screen = &view.state.list().screen;
-    let cursor = view.state.list().cursor;
+pub(super) fn draw_list(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
+    let screen = &view.state.visible_list_level().screen;
+    let cursor = view.state.visible_list_level().cursor;
     if view.rows.len() == 0 {
         let text = view.theme.clip(
             &view.theme.printable(&empty_list_text(view)),
             usize::from(area.width),
         );
-        buffer.set_stringn(area.x, area.y, text, usize::from(area.width), view.theme.faint());
+        buffer.set_stringn(
+            area.x,
+            area.y,
+            text,
+            usize::from(area.width),
+            view.theme.faint_style(),
+        );
         return;
     }
     let columns = columns(screen, view.tables);
@@ -43,7 +49,7 @@ fn empty_list_text(view: &View<'_>) -> String {
     let report = &view.base.report;
     match view.rows {
         Rows::Steps(_) => match report.no_plan {
-            Some(why) => crate::render::sentences::no_plan(why).to_owned(),
+            Some(why) => crate::render::sentences::no_plan_explanation(why).to_owned(),
             None => "no plan: choose a target with Right".to_owned(),
         },
         Rows::Gaps(_) => "everything was assessed".to_owned(),
@@ -91,7 +97,7 @@ fn draw_table(
     // Space for the glyphs of the cursor and the selection.
     const GUTTER: usize = 2;
     let room = usize::from(area.width).saturating_sub(GUTTER);
-    let fits: Vec<Fit> = columns
+    let fits: Vec<ColumnSizing> = columns
         .iter()
         .map(|column| cells::column_width_and_priority(*column, view, columns))
         .collect();
@@ -139,7 +145,7 @@ fn draw_table(
         }
         let texts = shown
             .iter()
-            .map(|(column, width)| (cells::cell(view, rows, row, *column, *width), *width));
+            .map(|(column, width)| (cells::table_cell_text(view, rows, row, *column, *width), *width));
         draw_cells(&view.theme, (area.x + 2, y), buffer, style, (gap, texts));
     }
 }
@@ -149,16 +155,16 @@ fn draw_text_row(
     view: &View<'_>,
     area: Rect,
     buffer: &mut Buffer,
-    (is_here, _): (bool, bool),
+    (is_at_cursor, _): (bool, bool),
     (text, paint): &Text,
 ) {
-    let style = if is_here {
+    let style = if is_at_cursor {
         view.theme.style_for(*paint).add_modifier(Modifier::REVERSED)
     } else {
         view.theme.style_for(*paint)
     };
     let width = usize::from(area.width).saturating_sub(2);
-    if is_here {
+    if is_at_cursor {
         buffer.set_style(area, style);
         buffer.set_stringn(area.x, area.y, view.theme.utf8_or_ascii("▸", ">"), 1, style);
     }

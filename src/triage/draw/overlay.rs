@@ -7,16 +7,16 @@ use ratatui::text::{Line, Span};
 use unicode_width::UnicodeWidthStr as _;
 
 use super::View;
-use super::page::{Page, Writer};
+use super::page::{Page, PageWriter};
 use crate::render::Format;
 use crate::render::terminal_style::Paint;
 use crate::triage::keys::{TASKS, bindings};
 use crate::triage::state::{Export, Overlay};
-use crate::triage::what_if::assume_flags;
+use crate::triage::what_if::format_as_assume_flags;
 
 const MAX_WIDTH: u16 = 76;
 
-pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
+pub(super) fn draw_overlay(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let Some(overlay) = &view.state.overlay else {
         return;
     };
@@ -35,17 +35,20 @@ pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
                 what_if_lines(view, *cursor, inner),
             )
         }
-        Overlay::Formats { cursor, is_imagined } => {
+        Overlay::Formats {
+            cursor,
+            is_hypothetical,
+        } => {
             scroll = cursor.saturating_sub(4);
             (
                 "Write the report as: Enter chooses, Esc closes",
-                format_lines(view, *cursor, *is_imagined),
+                export_format_choice_lines(view, *cursor, *is_hypothetical),
             )
         }
         Overlay::Minor { of } => {
-            let mut page = Writer::new(view.theme, inner);
-            page.text(&format!("What if {} ran", of.what), None);
-            page.line(vec![
+            let mut page = PageWriter::new(view.theme, inner);
+            page.push_text(&format!("What if {} ran", of.what), None);
+            page.push_line(vec![
                 Span::raw(format!("  {} ", view.theme.utf8_or_ascii("◂", "<"))),
                 view.theme.span(&of.minor.to_string(), Some(Paint::Strong)),
                 Span::raw(format!(" {}", view.theme.utf8_or_ascii("▸", ">"))),
@@ -56,9 +59,9 @@ pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
             )
         }
         Overlay::Path { what, text } => {
-            let mut page = Writer::new(view.theme, inner);
-            page.text(&describe_export(*what, view), None);
-            page.text(
+            let mut page = PageWriter::new(view.theme, inner);
+            page.push_text(&describe_export(*what, view), None);
+            page.push_text(
                 &format!("{text}{}", view.theme.utf8_or_ascii("▏", "_")),
                 Some(Paint::Strong),
             );
@@ -68,8 +71,8 @@ pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
             )
         }
         Overlay::Replace { text, .. } => {
-            let mut page = Writer::new(view.theme, inner);
-            page.text(
+            let mut page = PageWriter::new(view.theme, inner);
+            page.push_text(
                 &format!("{} exists. Replace it?", text.trim()),
                 Some(Paint::Limit),
             );
@@ -150,14 +153,14 @@ fn help_lines(view: &View<'_>, width: usize) -> Vec<Line<'static>> {
 }
 
 /// An item of a list in a dialog.
-fn choice_line(view: &View<'_>, text: &str, is_here: bool) -> Line<'static> {
-    let pointer = if is_here {
+fn choice_line(view: &View<'_>, text: &str, is_at_cursor: bool) -> Line<'static> {
+    let pointer = if is_at_cursor {
         view.theme.utf8_or_ascii("▸ ", "> ")
     } else {
         "  "
     };
     let line = Line::from(vec![Span::raw(pointer), Span::raw(view.theme.printable(text))]);
-    if is_here {
+    if is_at_cursor {
         line.patch_style(Modifier::REVERSED)
     } else {
         line
@@ -173,27 +176,30 @@ fn what_if_lines(view: &View<'_>, cursor: usize, width: usize) -> Vec<Line<'stat
     let mut lines: Vec<Line<'static>> = list
         .map(|(place, mark)| choice_line(view, &format!("{} = {}", mark.what, mark.minor), place == cursor))
         .collect();
-    let mut page = Writer::new(view.theme, width);
-    page.heading("the same as flags");
-    page.text(&assume_flags(marks), None);
+    let mut page = PageWriter::new(view.theme, width);
+    page.push_heading("the same as flags");
+    page.push_text(&format_as_assume_flags(marks), None);
     lines.push(Line::default());
     lines.extend(page.lines);
     lines
 }
 
-fn format_lines(view: &View<'_>, cursor: usize, is_imagined: bool) -> Vec<Line<'static>> {
+fn export_format_choice_lines(view: &View<'_>, cursor: usize, is_hypothetical: bool) -> Vec<Line<'static>> {
     let list = Format::ALL.iter().enumerate();
     let list = list.map(|(place, format)| choice_line(view, format.name(), place == cursor));
-    let which = view.state.is_imagined().then(|| {
-        let text = format!("Tab switches: {}", describe_exported_cluster(view, is_imagined));
+    let which = view.state.shows_hypothetical_cluster().then(|| {
+        let text = format!(
+            "Tab switches: {}",
+            describe_exported_cluster(view, is_hypothetical)
+        );
         Line::from(view.theme.span(&text, Some(Paint::Newer)))
     });
     which.into_iter().chain(list).collect()
 }
 
 /// Describes which cluster an export is about: today's, or that with the what-ifs and walked steps.
-fn describe_exported_cluster(view: &View<'_>, is_imagined: bool) -> String {
-    if is_imagined {
+fn describe_exported_cluster(view: &View<'_>, is_hypothetical: bool) -> String {
+    if is_hypothetical {
         format!(
             "the cluster as it would be {}",
             super::head::what_if_condition(view.state)
@@ -205,8 +211,14 @@ fn describe_exported_cluster(view: &View<'_>, is_imagined: bool) -> String {
 
 fn describe_export(what: Export, view: &View<'_>) -> String {
     match what {
-        Export::Report { format, is_imagined } => {
-            format!("{}, as {format}", describe_exported_cluster(view, is_imagined))
+        Export::Report {
+            format,
+            is_hypothetical,
+        } => {
+            format!(
+                "{}, as {format}",
+                describe_exported_cluster(view, is_hypothetical)
+            )
         }
         Export::Selected => format!(
             "the names of {}, for --rollout-file",

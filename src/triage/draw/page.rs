@@ -16,7 +16,7 @@ const LABEL_WIDTH: usize = 10;
 const COMMAND_START_LINES: usize = 2;
 
 /// Builds the lines of a page from headings, fields and commands, wrapped at a width.
-pub(super) struct Writer {
+pub(super) struct PageWriter {
     theme: Theme,
     width: usize,
     pub(super) lines: Vec<Line<'static>>,
@@ -26,7 +26,7 @@ pub(super) struct Writer {
     guard: Option<Range<usize>>,
 }
 
-impl Writer {
+impl PageWriter {
     pub(super) fn new(theme: Theme, width: usize) -> Self {
         Self {
             theme,
@@ -37,44 +37,44 @@ impl Writer {
         }
     }
 
-    pub(super) fn heading(&mut self, text: &str) {
+    pub(super) fn push_heading(&mut self, text: &str) {
         if !self.lines.is_empty() {
             self.lines.push(Line::default());
         }
-        self.text(text, Some(Paint::Strong));
+        self.push_text(text, Some(Paint::Strong));
     }
 
-    pub(super) fn text(&mut self, text: &str, paint: Option<Paint>) {
+    pub(super) fn push_text(&mut self, text: &str, paint: Option<Paint>) {
         self.push_wrapped("", text, paint);
     }
 
     /// Adds a label with its text; adds nothing if the text is empty.
-    pub(super) fn field(&mut self, label: &str, text: &str, paint: Option<Paint>) {
+    pub(super) fn push_field(&mut self, label: &str, text: &str, paint: Option<Paint>) {
         if !text.is_empty() {
             self.push_wrapped(&format!("{label:LABEL_WIDTH$} "), text, paint);
         }
     }
 
-    /// Adds the command that [`Self::preview`] keeps in view. If it `only_waits`, the text above it is the work and is
+    /// Adds the command that [`Self::into_preview_lines`] keeps in view. If it `only_waits`, the text above it is the work and is
     /// never cut.
-    pub(super) fn main_command(&mut self, run: &str, only_waits: bool) {
+    pub(super) fn push_main_command(&mut self, shell_command: &str, only_waits: bool) {
         if only_waits {
             self.continued.clear();
         }
-        let guard = run
+        let guard = shell_command
             .split_inclusive("&&\n")
             .next()
             .filter(|first| first.starts_with(": "));
-        let (guard, rest) = run.split_at(guard.map_or(0, str::len));
+        let (guard, rest) = shell_command.split_at(guard.map_or(0, str::len));
         let start = self.lines.len();
-        self.command(guard);
+        self.push_command(guard);
         self.guard = Some(start..self.lines.len());
-        self.command(rest);
+        self.push_command(rest);
     }
 
     /// The lines for a pane that does not scroll. If the main command would begin too far down, its guard is left out,
     /// and then the texts above it are cut, the last one first.
-    pub(super) fn preview(mut self, height: usize) -> Vec<Line<'static>> {
+    pub(super) fn into_preview_lines(mut self, height: usize) -> Vec<Line<'static>> {
         // The last line of the pane counts the rest.
         let latest = height.saturating_sub(COMMAND_START_LINES + 1);
         let Some(guard) = self.guard.filter(|guard| guard.end > latest) else {
@@ -94,9 +94,9 @@ impl Writer {
     }
 
     /// Adds a command as it is typed, on one or several lines.
-    pub(super) fn command(&mut self, run: &str) {
+    pub(super) fn push_command(&mut self, shell_command: &str) {
         // The block's own line breaks were made for another width, so they are removed.
-        let parts: Vec<&str> = run.split(" \\\n").map(str::trim_start).collect();
+        let parts: Vec<&str> = shell_command.split(" \\\n").map(str::trim_start).collect();
         for line in parts.join(" ").lines() {
             let rows = command::wrap_command(&self.theme.printable(line), self.width);
             self.lines.extend(rows.into_iter().map(Line::from));
@@ -129,13 +129,13 @@ impl Writer {
                 " ".repeat(if line.width() > room { 0 } else { indent })
             };
             self.lines.push(Line::from(vec![
-                Span::styled(before, self.theme.faint()),
+                Span::styled(before, self.theme.faint_style()),
                 Span::styled(line, self.theme.style_for(paint)),
             ]));
         }
     }
 
-    pub(super) fn line(&mut self, spans: Vec<Span<'static>>) {
+    pub(super) fn push_line(&mut self, spans: Vec<Span<'static>>) {
         self.lines.push(Line::from(spans));
     }
 }
@@ -179,7 +179,7 @@ impl Page {
             let y = area.bottom() - 1;
             let line = Rect { y, height: 1, ..area };
             Clear.render(line, buffer);
-            buffer.set_stringn(area.x, y, more, usize::from(area.width), theme.faint());
+            buffer.set_stringn(area.x, y, more, usize::from(area.width), theme.faint_style());
         }
     }
 }

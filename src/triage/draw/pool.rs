@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::findings::{with_accepted_suffix, write_findings_of_nodes, write_work};
-use super::page::Writer;
+use super::findings::{with_accepted_suffix, write_findings_of_nodes, write_step_for_pool};
+use super::page::PageWriter;
 use super::{View, bars, detail};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
@@ -15,9 +15,9 @@ use crate::risks::Risk;
 use crate::triage::tables::{MAX_NAMED, Pool};
 use crate::triage::work;
 
-pub(super) fn write_pool_details(view: &View<'_>, pool: &Pool, width: usize, page: &mut Writer) {
+pub(super) fn write_pool_details(view: &View<'_>, pool: &Pool, width: usize, page: &mut PageWriter) {
     let (row, report) = (&pool.row, &view.tables.report);
-    page.heading(&pool_title(pool));
+    page.push_heading(&pool_title(pool));
     let progress = view.state.progress.as_ref();
     if let Some(roll) = progress.and_then(|progress| progress.changes_in_pool(row.name.as_ref())) {
         let paint = if roll.is_problem() {
@@ -25,17 +25,17 @@ pub(super) fn write_pool_details(view: &View<'_>, pool: &Pool, width: usize, pag
         } else {
             Paint::Good
         };
-        page.text(&format!("since the start: {}", roll.text()), Some(paint));
+        page.push_text(&format!("since the start: {}", roll.text()), Some(paint));
     }
     if !write_node_problems(view, &pool.nodes, true, page)
         && !write_control_plane_problems(report, pool, page)
     {
-        page.field("why", &status_without_finding(report, pool), None);
+        page.push_field("why", &status_without_finding(report, pool), None);
     }
     if let Some(moving) =
         node_rows::control_plane_kubelet_legend(pool.nodes.iter().map(|index| &report.nodes[*index]))
     {
-        page.field("skew", &moving, None);
+        page.push_field("skew", &moving, None);
     }
     let names = || pool.nodes.iter().map(|index| &report.nodes[*index].name);
     let is_own = |risk: &&Risk| match &row.name {
@@ -49,36 +49,36 @@ pub(super) fn write_pool_details(view: &View<'_>, pool: &Pool, width: usize, pag
             0 => sentences::risk::line(risk),
             _ => sentences::risk::title(risk),
         };
-        page.field(
+        page.push_field(
             "risk",
             &with_accepted_suffix(text, risk.is_accepted()),
             Some(Paint::Limit),
         );
     }
-    match work::step_for_what_if((view.real, view.base), pool, view.state) {
+    match work::step_that_realizes_what_if((view.real, view.base), pool, view.state) {
         Some(Ok(own)) => {
-            page.field("what if", "to make it true:", Some(Paint::Newer));
-            write_work(view, &own, true, page);
+            page.push_field("what if", "to make it true:", Some(Paint::Newer));
+            write_step_for_pool(view, &own, true, page);
         }
-        Some(Err(why)) => page.field("what if", &why, Some(Paint::Newer)),
+        Some(Err(why)) => page.push_field("what if", &why, Some(Paint::Newer)),
         None if view.base.report.target.is_none()
             && view.base.report.whole_plan().is_none()
-            && pool.why.is_skew() =>
+            && pool.why.involves_version_skew() =>
         {
-            page.field("step", "Right chooses a target, and shows the plan", None);
+            page.push_field("step", "Right chooses a target, and shows the plan", None);
         }
         None => {
             let steps = work::steps_for_pool(&view.base.report, row.name.as_deref(), view.state.walk);
             for (place, own) in steps.enumerate() {
-                write_work(view, &own, place == 0, page);
+                write_step_for_pool(view, &own, place == 0, page);
             }
         }
     }
     for risk in risks {
-        page.field("fix", &sentences::risk::remediation(risk), None);
+        page.push_field("fix", &sentences::risk::remediation(risk), None);
     }
     write_versions(view, pool, width, page);
-    page.heading("the worst node at each minor version");
+    page.push_heading("the worst node at each minor version");
     detail::write_worst_states(view, &pool.nodes, page);
     write_findings_of_nodes(view, &pool.nodes, page);
 }
@@ -93,21 +93,23 @@ fn pool_title(pool: &Pool) -> String {
     ];
     let states = states.into_iter().filter(|(count, _)| *count > 0);
     let mut parts = vec![format!("pool {}", pool.name), sentences::count(row.nodes, "node")];
-    parts.extend(states.map(|(count, word)| format!("{} {word}", sentences::thousands(count))));
+    parts.extend(
+        states.map(|(count, word)| format!("{} {word}", sentences::with_thousands_separators(count))),
+    );
     parts.join(" · ")
 }
 
-/// Writes what is wrong with these nodes, with the numbers; returns whether there is something. `is_named` adds their
+/// Writes what is wrong with these nodes, with the numbers; returns whether there is something. `with_node_names` adds their
 /// names.
 pub(super) fn write_node_problems(
     view: &View<'_>,
     nodes: &[usize],
-    is_named: bool,
-    page: &mut Writer,
+    with_node_names: bool,
+    page: &mut PageWriter,
 ) -> bool {
     let report = &view.tables.report;
     let on = |nodes: &[&str]| format!(" on {}", view.tables.names_or_count(nodes));
-    let on = is_named.then_some(&on);
+    let on = with_node_names.then_some(&on);
     let rows: Vec<&NodeRow> = nodes.iter().map(|index| &report.nodes[*index]).collect();
     let serious = report
         .findings
@@ -164,7 +166,7 @@ pub(super) fn write_node_problems(
         lines.push((with_accepted_suffix(title, is_accepted), pairs[0].severity));
     }
     let below = view.tables.nodes_below_patch(nodes);
-    if let Some(patch) = view.tables.patch().filter(|_| !below.is_empty()) {
+    if let Some(patch) = view.tables.target_patch().filter(|_| !below.is_empty()) {
         let on = on.map_or_default(|on| on(&below));
         lines.push((
             format!("the version{on} is below {}", patch.release()),
@@ -173,7 +175,7 @@ pub(super) fn write_node_problems(
     }
     for (place, (line, severity)) in lines.iter().enumerate() {
         let label = if place == 0 { "why" } else { "" };
-        page.field(label, line, Some(Paint::of_severity(*severity)));
+        page.push_field(label, line, Some(Paint::of_severity(*severity)));
     }
     !lines.is_empty()
 }
@@ -183,7 +185,7 @@ pub(super) fn write_node_problems(
 fn next_minor_warnings(
     report: &Report,
     rows: &[&NodeRow],
-    on: Option<&impl Fn(&[&str]) -> String>,
+    node_names_suffix: Option<&impl Fn(&[&str]) -> String>,
 ) -> impl Iterator<Item = String> {
     let mut behind: BTreeMap<(&str, Minor), Vec<&str>> = BTreeMap::new();
     for row in rows.iter().filter(|row| row.now.state != CellState::Behind) {
@@ -193,7 +195,7 @@ fn next_minor_warnings(
         let proxy = row
             .kube_proxy
             .iter()
-            .filter_map(|it| Some(it.judged(true)?.0))
+            .filter_map(|it| Some(it.judged_minor_and_version(true)?.0))
             .min();
         let proxy = proxy.filter(|_| breaks(&post_upgrade::KUBE_PROXY));
         for (name, minor) in [("kubelet", kubelet), ("kube-proxy", proxy)] {
@@ -204,17 +206,17 @@ fn next_minor_warnings(
     }
     let next = report.columns.first().copied();
     behind.into_iter().filter_map(move |((name, minor), nodes)| {
-        let (next, on) = (next?, on.map_or_default(|on| on(&nodes)));
+        let (next, node_names_suffix) = (next?, node_names_suffix.map_or_default(|suffix| suffix(&nodes)));
         // These nodes are within the policy one minor version earlier, so the limit is the distance minus one.
         let (far, limit) = (minor.distance(next), minor.distance(next).saturating_sub(1));
         Some(format!(
-            "{name} {minor}{on} would be {far} behind {next} (limit {limit})"
+            "{name} {minor}{node_names_suffix} would be {far} behind {next} (limit {limit})"
         ))
     })
 }
 
 /// Writes what is wrong with the control plane components on the nodes of a pool; returns whether there is something.
-fn write_control_plane_problems(report: &Report, pool: &Pool, page: &mut Writer) -> bool {
+fn write_control_plane_problems(report: &Report, pool: &Pool, page: &mut PageWriter) -> bool {
     let rows: Vec<&NodeRow> = pool.nodes.iter().map(|index| &report.nodes[*index]).collect();
     let serious = report
         .findings
@@ -227,7 +229,7 @@ fn write_control_plane_problems(report: &Report, pool: &Pool, page: &mut Writer)
             Paint::of_severity(finding.severity),
         );
         let title = with_accepted_suffix(sentences::title(&finding.evidence), report.is_accepted(finding));
-        page.field(label, &title, Some(paint));
+        page.push_field(label, &title, Some(paint));
     }
     !own.is_empty()
 }
@@ -248,9 +250,9 @@ fn status_without_finding(report: &Judgement, pool: &Pool) -> String {
     }
 }
 
-fn write_versions(view: &View<'_>, pool: &Pool, width: usize, page: &mut Writer) {
+fn write_versions(view: &View<'_>, pool: &Pool, width: usize, page: &mut PageWriter) {
     let row = &pool.row;
-    page.heading("versions");
+    page.push_heading("versions");
     if let Some(majority) = pool.majority.filter(|_| pool.stragglers > 0) {
         let nodes = pool.nodes.iter().map(|index| &view.tables.report.nodes[*index]);
         let older =
@@ -260,16 +262,16 @@ fn write_versions(view: &View<'_>, pool: &Pool, width: usize, page: &mut Writer)
             "older than the pool's majority, {majority}: {}",
             view.tables.names_or_count(&older)
         );
-        page.text(&text, Some(Paint::Limit));
+        page.push_text(&text, Some(Paint::Limit));
     }
     let (bar, is_utf8) = ((width / 3).min(30), view.theme.is_utf8());
     for (title, counts) in [("kubelet", &row.kubelets), ("kube-proxy", &row.kube_proxies)] {
         if counts.len() == 1 {
-            page.field(title, &bars::counts_line(counts, is_utf8), None);
+            page.push_field(title, &bars::counts_line(counts, is_utf8), None);
             continue;
         }
         for (place, line) in bars::bar_lines(counts, bar, is_utf8).iter().enumerate() {
-            page.field(if place == 0 { title } else { "" }, line, None);
+            page.push_field(if place == 0 { title } else { "" }, line, None);
         }
     }
 }

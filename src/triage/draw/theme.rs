@@ -37,7 +37,7 @@ impl Theme {
 
     /// This theme, but masking these credentials in every text.
     #[must_use]
-    pub(crate) fn masking(self, masker: &'static RwLock<Masker>) -> Self {
+    pub(crate) fn with_credential_masker(self, masker: &'static RwLock<Masker>) -> Self {
         Self {
             masker: Some(masker),
             ..self
@@ -79,7 +79,7 @@ impl Theme {
         }
     }
 
-    pub(super) fn faint(&self) -> Style {
+    pub(super) fn faint_style(&self) -> Style {
         self.style_for(Some(Paint::Faint))
     }
 
@@ -88,12 +88,12 @@ impl Theme {
         Span::styled(self.printable(text), self.style_for(paint))
     }
 
-    pub(super) fn sign_of(&self, state: CellState) -> &'static str {
+    pub(super) fn symbol_for_state(&self, state: CellState) -> &'static str {
         self.text.mark(state)
     }
 
     /// `text`, escaped and broken at this width as the table does it.
-    pub(super) fn wrapped(&self, text: &str, width: usize) -> String {
+    pub(super) fn escape_and_wrap(&self, text: &str, width: usize) -> String {
         let mut style = self.text;
         style.width = Some(width);
         style.wrapped(&self.printable(text), 0, 2)

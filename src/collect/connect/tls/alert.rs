@@ -38,9 +38,11 @@ fn is_tls_error(error: &io::Error) -> bool {
 
 /// Treats a write to a closed socket as successful. The read of the answer then fails at once, with the alert if there is
 /// one.
-fn ignore_closed_socket<T>(written: io::Result<T>, instead: T) -> io::Result<T> {
+fn ignore_closed_socket<T>(written: io::Result<T>, value_if_closed: T) -> io::Result<T> {
     match written.as_ref().map_err(io::Error::kind) {
-        Err(ErrorKind::BrokenPipe | ErrorKind::ConnectionReset | ErrorKind::ConnectionAborted) => Ok(instead),
+        Err(ErrorKind::BrokenPipe | ErrorKind::ConnectionReset | ErrorKind::ConnectionAborted) => {
+            Ok(value_if_closed)
+        }
         _ => written,
     }
 }

@@ -93,8 +93,8 @@ impl Certificate {
             issuer: tbs.issuer().to_der()?,
             subject: tbs.subject().to_der()?,
             public_key: tbs.subject_public_key_info().to_der()?,
-            unsupported_key: validate_public_key(tbs.subject_public_key_info())?,
-            unsupported_signature: unsupported_signature(tbs.signature().oid),
+            unsupported_key: validate_key_and_name_unsupported_type(tbs.subject_public_key_info())?,
+            unsupported_signature: name_of_unsupported_signature(tbs.signature().oid),
             alternative_names: Vec::new(),
             name_constraints: None,
             has_unknown_critical: false,
@@ -145,7 +145,7 @@ impl Certificate {
             }
             rfc5280::ID_CE_SUBJECT_ALT_NAME => {
                 self.alternative_names = SubjectAltName::from_der(value)?.0;
-                let knows_one = check_alternative_names(&self.alternative_names)?;
+                let knows_one = validate_names_and_has_supported_type(&self.alternative_names)?;
                 self.has_unknown_critical |= extension.critical && !knows_one;
             }
             rfc5280::ID_CE_NAME_CONSTRAINTS => {
@@ -218,8 +218,12 @@ impl Certificate {
         }
     }
 
-    /// Go's checks for a certificate that signed another one, with `below` authorities between it and the server.
-    pub(super) fn check_as_authority(&self, below: usize, now: UnixTime) -> Result<(), CertificateError> {
+    /// Go's checks for a certificate that signed another one, with `authorities_below` authorities between it and the server.
+    pub(super) fn check_as_authority(
+        &self,
+        authorities_below: usize,
+        now: UnixTime,
+    ) -> Result<(), CertificateError> {
         self.check_for_server(now)?;
         let (is_authority, longest) = match &self.basic_constraints {
             Some(constraints) => (constraints.ca, constraints.path_len_constraint),
@@ -234,9 +238,13 @@ impl Certificate {
             Err(CertificateError::NotAnAuthority)
         } else if !may_sign {
             Err(CertificateError::MayNotSign)
-        } else if longest.is_some_and(|longest| below > usize::from(longest)) {
+        } else if longest.is_some_and(|longest| authorities_below > usize::from(longest)) {
             Err(CertificateError::PathLength)
-        } else if self.name_constraints.as_ref().is_some_and(has_unchecked_types) {
+        } else if self
+            .name_constraints
+            .as_ref()
+            .is_some_and(constrains_other_than_dns_or_ip)
+        {
             Err(CertificateError::OtherNameConstraints)
         } else {
             Ok(())
@@ -254,7 +262,7 @@ impl Certificate {
     }
 
     /// Whether Go considers both certificates to be the same link of a chain, so that one cannot follow the other.
-    pub(super) fn is_same_link(&self, other: &Self) -> bool {
+    pub(super) fn has_same_subject_key_and_names(&self, other: &Self) -> bool {
         self.subject == other.subject
             && self.public_key == other.public_key
             && self.alternative_names == other.alternative_names
@@ -265,7 +273,7 @@ fn unix_seconds(time: Time) -> u64 {
     time.to_unix_duration().as_secs()
 }
 
-fn unsupported_signature(algorithm: ObjectIdentifier) -> Option<&'static str> {
+fn name_of_unsupported_signature(algorithm: ObjectIdentifier) -> Option<&'static str> {
     const ECDSA_SHA_1: ObjectIdentifier = ObjectIdentifier::new_unwrap("1.2.840.10045.4.1");
     match algorithm {
         rfc5912::SHA_1_WITH_RSA_ENCRYPTION | ECDSA_SHA_1 => Some("SHA-1"),
@@ -331,7 +339,7 @@ fn is_valid_ucs2_character(pair: [u8; 2]) -> bool {
 }
 
 /// Validates the subject alternative names whose type Go supports, and returns whether there is such a name.
-fn check_alternative_names(names: &[GeneralName]) -> Result<bool, CertificateError> {
+fn validate_names_and_has_supported_type(names: &[GeneralName]) -> Result<bool, CertificateError> {
     let mut knows_one = false;
     for name in names {
         knows_one |= match name {
@@ -429,7 +437,7 @@ fn check_constraints(constraints: &NameConstraints) -> Result<(), CertificateErr
 }
 
 /// Whether there are name constraints of types that are not checked here.
-fn has_unchecked_types(constraints: &NameConstraints) -> bool {
+fn constrains_other_than_dns_or_ip(constraints: &NameConstraints) -> bool {
     subtree_bases(constraints)
         .any(|base| !matches!(base, GeneralName::DnsName(_) | GeneralName::IpAddress(_)))
 }
@@ -444,7 +452,7 @@ fn subtree_bases(constraints: &NameConstraints) -> impl Iterator<Item = &General
 }
 
 /// Validates a public key as Go does. Returns the type of the key if Go supports it and rustls does not.
-pub(super) fn validate_public_key(
+pub(super) fn validate_key_and_name_unsupported_type(
     key: &SubjectPublicKeyInfo,
 ) -> Result<Option<&'static str>, CertificateError> {
     let unreadable = || CertificateError::malformed("an invalid public key");

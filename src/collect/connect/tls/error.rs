@@ -68,10 +68,10 @@ pub enum HandshakeError {
     /// The server's certificate is for other names, or for none.
     #[error("the server's certificate is not valid for the name or address in use{}", valid_names_suffix(.0.as_deref()))]
     Name(Option<Vec<String>>),
-    #[error("the server's certificate {}{}", .0, note_on_kubectl(.0))]
+    #[error("the server's certificate {}{}", .0, suffix_on_whether_kubectl_accepts(.0))]
     Server(CertificateError),
     /// An authority in the chain is rejected, the trusted one included.
-    #[error("a CA above the server's certificate {}{}", .0, note_on_kubectl(.0))]
+    #[error("a CA above the server's certificate {}{}", .0, suffix_on_whether_kubectl_accepts(.0))]
     Authority(CertificateError),
     #[error("the server supports no TLS of version 1.2 or newer")]
     OldProtocol,
@@ -204,7 +204,7 @@ fn certificate_hint(error: &CertificateError) -> &'static str {
     }
 }
 
-fn note_on_kubectl(error: &CertificateError) -> &'static str {
+fn suffix_on_whether_kubectl_accepts(error: &CertificateError) -> &'static str {
     match error.outcome_in_kubectl() {
         KubectlOutcome::Accepts => "; kubectl accepts this, this program does not",
         KubectlOutcome::MayAccept => "; kubectl may accept it",

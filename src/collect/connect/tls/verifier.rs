@@ -140,7 +140,10 @@ impl Trusted {
         {
             return Err(HandshakeError::Server(CertificateError::UnconstrainableNames));
         }
-        if chain.iter().any(|below| below.is_same_link(trusted)) {
+        if chain
+            .iter()
+            .any(|below| below.has_same_subject_key_and_names(trusted))
+        {
             return Err(HandshakeError::Authority(CertificateError::Loop));
         }
         Ok(())

@@ -19,7 +19,7 @@ use crate::collect::save::Saved;
 use crate::collect::wire::SeenPod;
 use crate::collect::wire::json;
 use crate::collect::wire::parts::Parts;
-use crate::inventory::component_pod::is_only_for_risks;
+use crate::inventory::component_pod::is_kept_only_for_risk_checks;
 use crate::inventory::k0s::K0sObject;
 use crate::inventory::observed::{ObservedLease, ObservedNode, ObservedOperator, ObservedPod, VersionAnswer};
 use crate::inventory::read_gap::{CutClue, FilePlace, ReadGap, Sample, UnreadableObject};
@@ -81,8 +81,8 @@ pub(in crate::collect::dump) struct ObjectCollector<'q> {
     pub(super) saved: Option<(Saved, At)>,
     /// Objects of each kind that cannot be read.
     pub(super) broken: [Sample<UnreadableObject>; 4],
-    /// The place of a list of Nodes that is only one page of a longer list. `page_of_pods` is the place of such a list of
-    /// Pods.
+    /// The place of a list of Nodes that is only one page of a longer list. `page_of_pods` is the place of such a list
+    /// of Pods.
     pub(super) page_of_nodes: Option<FilePlace>,
     pub(super) page_of_pods: Option<FilePlace>,
     pub(super) gaps: Vec<ReadGap>,
@@ -160,7 +160,7 @@ impl<'q> ObjectCollector<'q> {
         }
     }
 
-    pub(in crate::collect::dump) fn useful_count(&self) -> usize {
+    pub(in crate::collect::dump) fn useful_object_count(&self) -> usize {
         self.useful
     }
 
@@ -352,7 +352,7 @@ impl<'q> ObjectCollector<'q> {
                 self.pods.add_ignored(&meta, at)?;
             }
             // This Pod is no component, so its missing fields are not taken as a clue that the text was cut.
-            Seen::Pod(SeenPod::Kept(pod)) if is_only_for_risks(&pod) => self.pods.add(pod, at)?,
+            Seen::Pod(SeenPod::Kept(pod)) if is_kept_only_for_risk_checks(&pod) => self.pods.add(pod, at)?,
             Seen::Pod(SeenPod::Kept(pod)) => {
                 self.record_pod_completeness(PodCompleteness {
                     has_status: pod.has_status,
@@ -411,7 +411,7 @@ impl<'q> ObjectCollector<'q> {
     }
 
     /// Counts a Node or a Pod that is not added as an object, such as a row of a table or a deleted Node.
-    pub(super) fn count_without_adding(&mut self, kind: Kind) {
+    pub(super) fn count_node_or_pod_without_storing(&mut self, kind: Kind) {
         self.found_kinds[kind as usize] = true;
         self.useful += 1;
         self.nodes_and_pods += 1;
@@ -423,7 +423,7 @@ impl<'q> ObjectCollector<'q> {
     fn add_deleted_object(&mut self, seen: Seen, at: At) -> Result<(), DumpError> {
         match seen {
             Seen::Node(seen) => {
-                self.count_without_adding(Kind::Node);
+                self.count_node_or_pod_without_storing(Kind::Node);
                 let name = Escaped(&seen.node.meta.name);
                 self.warn(format!("{at}: a watch event deletes node/{name}"));
                 self.nodes.add_ignored(&seen.node.meta, at)
@@ -435,16 +435,19 @@ impl<'q> ObjectCollector<'q> {
         }
     }
 
-    /// Rejects more objects than the cap allows; `waiting` objects wait for the end of their list.
-    pub(super) fn check_object_cap(&self, waiting: usize) -> Result<(), DumpError> {
+    /// Rejects more objects than the cap allows; `pending_item_count` objects wait for the end of their list.
+    pub(super) fn check_object_cap(&self, pending_item_count: usize) -> Result<(), DumpError> {
         let nodes = self.nodes.len().max(self.rows.len());
         let k0s = self.control_nodes.name_count() + self.k0s.len();
         let others = self.leases.len() + self.operators.len() + k0s;
         let ignored = (self.nodes.name_count() + self.pods.name_count()) / IGNORED_PER_KEPT;
         // A list of both kinds has a kube-proxy for each node.
-        let waiting = waiting.max(self.losses.clue_count()) / 2;
-        let counts = [nodes, self.pods.len(), others, ignored, waiting];
-        if counts.into_iter().all(|count| count <= self.cap.objects()) {
+        let pending_item_count = pending_item_count.max(self.losses.clue_count()) / 2;
+        let counts = [nodes, self.pods.len(), others, ignored, pending_item_count];
+        if counts
+            .into_iter()
+            .all(|count| count <= self.cap.max_objects_per_kind())
+        {
             return Ok(());
         }
         Err(DumpError::TooMany {
@@ -454,11 +457,11 @@ impl<'q> ObjectCollector<'q> {
         })
     }
 
-    fn record_pod_completeness(&mut self, told: PodCompleteness) {
+    fn record_pod_completeness(&mut self, completeness: PodCompleteness) {
         self.earlier_pods.has_status |= self.newest_pod.has_status;
         self.earlier_pods.has_phase |= self.newest_pod.has_phase;
-        self.newest_pod = told;
-        self.last = Some(told);
+        self.newest_pod = completeness;
+        self.last = Some(completeness);
     }
 
     pub(super) fn add_unreadable_objects(&mut self, kind: Kind, objects: Sample<UnreadableObject>) {

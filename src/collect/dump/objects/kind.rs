@@ -134,7 +134,7 @@ pub(super) fn may_be_misspelt_node_or_pod(parts: &Parts<'_>, text: &str) -> bool
         && parts.message().is_none()
         && parts
             .text_outside_metadata(text)
-            .any(|piece| !clues::find_in_text(piece.as_bytes()).is_empty())
+            .any(|piece| !clues::find_node_and_pod_clues(piece.as_bytes()).is_empty())
 }
 
 /// What `kubectl get --output-watch-events` prints around an object.
@@ -188,7 +188,7 @@ fn read_by_kind(request: &DumpRequest, parts: &Parts<'_>, type_meta: &TypeMeta) 
         None => {}
     }
     if let Some(kind) = told.and_then(|kind| kind_of(kind, api_version)) {
-        return read_as(kind, request, parts, type_meta);
+        return read_object_as_kind(kind, request, parts, type_meta);
     }
     if is_custom_resource_group(api_version) {
         return if told == Some("Table") {
@@ -199,7 +199,7 @@ fn read_by_kind(request: &DumpRequest, parts: &Parts<'_>, type_meta: &TypeMeta) 
     }
     // No other built-in kind has these fields, so they also count if the kind is misspelt.
     if let Some(kind) = kind_from_fields(parts) {
-        return read_as(kind, request, parts, type_meta);
+        return read_object_as_kind(kind, request, parts, type_meta);
     }
     match told {
         Some("Status") if parts.is_success() => Seen::Other,
@@ -225,7 +225,7 @@ fn k0s_object(kind: Option<&str>, api_version: Option<&str>, parts: &Parts<'_>) 
     }
 }
 
-fn read_as(kind: Kind, request: &DumpRequest, parts: &Parts<'_>, type_meta: &TypeMeta) -> Seen {
+fn read_object_as_kind(kind: Kind, request: &DumpRequest, parts: &Parts<'_>, type_meta: &TypeMeta) -> Seen {
     if parts.is_api_resource() {
         return Seen::Other;
     }

@@ -33,34 +33,34 @@ impl ObjectCollector<'_> {
         parts: &Parts<'_>,
         text: &str,
         type_meta: &TypeMeta,
-        undecided: &mut PendingItems,
+        items_awaiting_kind: &mut PendingItems,
         at: At,
     ) -> Result<(), DumpError> {
         let seen = self.classify_object(parts, text, type_meta, &at)?;
         match &seen {
-            Seen::Node(_) | Seen::Broken(Kind::Node, _) => undecided.nodes += 1,
-            Seen::Pod(_) | Seen::Broken(Kind::Pod, _) => undecided.pods += 1,
-            Seen::Manifest(..) => undecided.manifests += 1,
-            Seen::Other => undecided.has_others = true,
+            Seen::Node(_) | Seen::Broken(Kind::Node, _) => items_awaiting_kind.nodes += 1,
+            Seen::Pod(_) | Seen::Broken(Kind::Pod, _) => items_awaiting_kind.pods += 1,
+            Seen::Manifest(..) => items_awaiting_kind.manifests += 1,
+            Seen::Other => items_awaiting_kind.has_others = true,
             _ => {}
         }
         let is_settled = parts.kind.is_some() || type_meta.kind.is_some();
         match seen {
             seen if is_settled => self.add_object(seen, at)?,
-            Seen::Pod(SeenPod::Elsewhere) => undecided.elsewhere += 1,
+            Seen::Pod(SeenPod::Elsewhere) => items_awaiting_kind.elsewhere += 1,
             Seen::Other => {}
-            Seen::UnknownForm => undecided.shapeless.add(|| UnreadableObject {
+            Seen::UnknownForm => items_awaiting_kind.shapeless.add(|| UnreadableObject {
                 namespace: None,
                 name: None,
                 malformed: Malformed::NoKind,
                 at: Some(at.place()),
             }),
             Seen::Broken(kind, error) => {
-                undecided.broken[kind as usize].add(|| kind::with_place(*error, &at));
+                items_awaiting_kind.broken[kind as usize].add(|| kind::with_place(*error, &at));
             }
             seen => {
-                undecided.seen.push((seen, at));
-                self.check_object_cap(undecided.seen.len())?;
+                items_awaiting_kind.seen.push((seen, at));
+                self.check_object_cap(items_awaiting_kind.seen.len())?;
             }
         }
         Ok(())
@@ -70,7 +70,7 @@ impl ObjectCollector<'_> {
     pub(in crate::collect::dump) fn end_list(
         &mut self,
         head: &ListHead,
-        undecided: PendingItems,
+        items_awaiting_kind: PendingItems,
         saved: Option<Saved>,
         at: &At,
     ) -> Result<(), DumpError> {
@@ -85,31 +85,32 @@ impl ObjectCollector<'_> {
         }
         if let Some(of) = of {
             // A list with manifests alone does not show what a cluster has.
-            let is_observed = undecided.manifests == 0 || undecided.nodes + undecided.pods > 0;
+            let is_observed = items_awaiting_kind.manifests == 0
+                || items_awaiting_kind.nodes + items_awaiting_kind.pods > 0;
             self.found_kinds[of as usize] |= is_observed;
             self.useful += 1;
         }
-        self.elsewhere += undecided.elsewhere;
-        let dropped = undecided.elsewhere;
+        self.elsewhere += items_awaiting_kind.elsewhere;
+        let dropped = items_awaiting_kind.elsewhere;
         if dropped > 0 {
             self.found_kinds[Kind::Pod as usize] = true;
             self.useful += dropped;
             self.nodes_and_pods += dropped;
             self.follows_list = true;
         }
-        let (nodes, pods) = (undecided.nodes, undecided.pods);
-        for (seen, at) in undecided.seen {
+        let (nodes, pods) = (items_awaiting_kind.nodes, items_awaiting_kind.pods);
+        for (seen, at) in items_awaiting_kind.seen {
             self.add_object(seen, at)?;
         }
-        for (kind, broken) in Kind::ALL.into_iter().zip(undecided.broken) {
+        for (kind, broken) in Kind::ALL.into_iter().zip(items_awaiting_kind.broken) {
             self.add_unreadable_objects(kind, broken);
         }
         if let Some(kind) = of {
-            self.add_unreadable_objects(kind, undecided.shapeless);
+            self.add_unreadable_objects(kind, items_awaiting_kind.shapeless);
         }
         // The support bundles of Longhorn and Harvester have "null" for every empty string.
         if head.next.as_deref().is_some_and(|token| token != "null") {
-            self.record_partial_page(of, is_plain && !undecided.has_others, nodes, pods, at);
+            self.record_partial_page(of, is_plain && !items_awaiting_kind.has_others, nodes, pods, at);
         }
         if let Some(saved) = saved {
             self.useful += 1;
@@ -126,22 +127,22 @@ impl ObjectCollector<'_> {
         Ok(())
     }
 
-    /// Records that a list is only one page, because it has a `continue` token. `is_unknown` is true if nothing shows
-    /// that it lists another kind than Nodes or Pods.
+    /// Records that a list is only one page, because it has a `continue` token. `is_kind_unknown` is true if nothing
+    /// shows that it lists another kind than Nodes or Pods.
     fn record_partial_page(
         &mut self,
-        of: Option<Kind>,
-        is_unknown: bool,
-        nodes: usize,
-        pods: usize,
+        item_kind: Option<Kind>,
+        is_kind_unknown: bool,
+        node_count: usize,
+        pod_count: usize,
         at: &At,
     ) {
-        let unknown = is_unknown && nodes == 0 && pods == 0;
-        if of == Some(Kind::Node) || nodes > 0 || unknown {
+        let unknown = is_kind_unknown && node_count == 0 && pod_count == 0;
+        if item_kind == Some(Kind::Node) || node_count > 0 || unknown {
             self.found_kinds[Kind::Node as usize] = true;
             self.page_of_nodes.get_or_insert_with(|| at.place());
         }
-        if of == Some(Kind::Pod) || pods > 0 || unknown {
+        if item_kind == Some(Kind::Pod) || pod_count > 0 || unknown {
             self.found_kinds[Kind::Pod as usize] = true;
             self.page_of_pods.get_or_insert_with(|| at.place());
         }

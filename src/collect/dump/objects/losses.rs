@@ -10,7 +10,7 @@ use crate::collect::dump::clues::{self, Clue};
 use crate::collect::dump::error::{At, DumpError};
 use crate::inventory::component::is_component_namespace;
 use crate::inventory::read_gap::{
-    FilePlace, Malformed, ReadGap, Sample, Skipped, UnreadableObject, bounded_text,
+    FilePlace, Malformed, ReadGap, Sample, Skipped, UnreadableObject, trimmed_excerpt_if_not_empty,
 };
 use crate::inventory::unlisted;
 
@@ -62,12 +62,12 @@ pub(in crate::collect::dump) fn may_be_about_node_or_pod_list(message: &str) -> 
 
 impl ObjectCollector<'_> {
     pub(in crate::collect::dump) fn add_damaged_row(&mut self, at: &At) {
-        self.count_without_adding(Kind::Node);
+        self.count_node_or_pod_without_storing(Kind::Node);
         self.losses.lines.add(|| at.place());
     }
 
     pub(in crate::collect::dump) fn add_non_utf8_row(&mut self, at: &At) {
-        self.count_without_adding(Kind::Node);
+        self.count_node_or_pod_without_storing(Kind::Node);
         self.losses.undecoded.add(|| at.place());
     }
 
@@ -76,11 +76,11 @@ impl ObjectCollector<'_> {
         &mut self,
         clue: Clue,
         at: &At,
-        text: ClueSource,
+        source: ClueSource,
     ) -> Result<(), DumpError> {
         if self.is_clue_of_unread_object(&clue) {
             let first = self.losses.clues.entry((Arc::clone(&at.file), clue));
-            first.or_insert_with(|| (at.clone(), text));
+            first.or_insert_with(|| (at.clone(), source));
         }
         self.check_object_cap(0)
     }
@@ -91,9 +91,9 @@ impl ObjectCollector<'_> {
         text: &str,
         at: &At,
     ) -> Result<(), DumpError> {
-        for clue in clues::find_in_text(text.as_bytes()) {
-            self.nodes_and_pods += usize::from(clue.is_object());
-            self.useful += usize::from(clue.is_object());
+        for clue in clues::find_node_and_pod_clues(text.as_bytes()) {
+            self.nodes_and_pods += usize::from(clue.is_node_or_pod_object());
+            self.useful += usize::from(clue.is_node_or_pod_object());
             self.add_clue(clue, at, ClueSource::Document)?;
         }
         Ok(())
@@ -116,7 +116,7 @@ impl ObjectCollector<'_> {
     /// Adds a file that may hold Nodes or Pods, and was not read.
     pub(in crate::collect::dump) fn add_skipped_file(&mut self, name: &str, why: Skipped) {
         let files = self.losses.skipped.entry(why).or_default();
-        files.add(|| bounded_text(name).unwrap_or_default());
+        files.add(|| trimmed_excerpt_if_not_empty(name).unwrap_or_default());
     }
 
     /// Adds an error of kubectl or of the API server. It is a gap if it follows Nodes or Pods.
@@ -125,24 +125,26 @@ impl ObjectCollector<'_> {
         if self.follows_list {
             self.losses.failed.get_or_insert_with(|| ReadGap::ListFailed {
                 at: Some(at.place()),
-                message: bounded_text(message),
+                message: trimmed_excerpt_if_not_empty(message),
             });
         }
     }
 
-    /// Adds the gaps, after the rows of tables became Nodes. `has_rows` if a table of nodes was read, and `has_table` if
-    /// any Node depends on one; otherwise the Node objects are used, and damage in a table is no gap.
-    pub(super) fn add_gaps_for_losses(&mut self, has_rows: bool, has_table: bool) {
+    /// Adds the gaps, after the rows of tables became Nodes. `was_table_read` if a table of nodes was read, and
+    /// `is_table_used` if any Node depends on one; otherwise the Node objects are used, and damage in a table is no
+    /// gap.
+    pub(super) fn add_gaps_for_unread_text(&mut self, was_table_read: bool, is_table_used: bool) {
         let mut lines = std::mem::take(&mut self.losses.lines);
         let mut undecoded = std::mem::take(&mut self.losses.undecoded);
-        if !has_table {
+        if !is_table_used {
             (lines, undecoded) = Default::default();
         }
         let mut missed: Vec<(At, ClueSource, Clue)> = std::mem::take(&mut self.losses.clues)
             .into_iter()
             .map(|((_, clue), (at, text))| (at, text, clue))
             .filter(|(.., clue)| {
-                self.is_clue_of_unread_object(clue) && (has_rows || !matches!(clue, Clue::VersionRow(_)))
+                self.is_clue_of_unread_object(clue)
+                    && (was_table_read || !matches!(clue, Clue::VersionRow(_)))
             })
             .collect();
         missed.sort();
@@ -170,13 +172,13 @@ impl ObjectCollector<'_> {
             .map(|(lines, not_utf8)| ReadGap::TableLines { lines, not_utf8 })
             .chain(failed)
             .chain(skipped)
-            .chain(self.unlisted_nodes_gap(has_table));
+            .chain(self.unlisted_nodes_gap(is_table_used));
         self.gaps.extend(causes);
     }
 
     /// The gap for nodes that pods run on, but that have no Node object. The pods of a saved file are left out, because
     /// `save` has already recorded that gap where it applies.
-    fn unlisted_nodes_gap(&self, has_table: bool) -> Option<ReadGap> {
+    fn unlisted_nodes_gap(&self, is_table_used: bool) -> Option<ReadGap> {
         if self.nodes.len() == 0 || self.request.hosted.is_some() {
             return None;
         }
@@ -189,7 +191,7 @@ impl ObjectCollector<'_> {
         };
         let others = self.shown_nodes.iter().map(String::as_str);
         let nodes = unlisted::find_unlisted_nodes(pods.map(|(pod, _)| pod), others, is_listed);
-        unlisted::unlisted_gap_of_dump(nodes, self.nodes.len(), has_table)
+        unlisted::unlisted_gap_of_dump(nodes, self.nodes.len(), is_table_used)
     }
 }
 
@@ -208,7 +210,9 @@ fn unreadable_object_from_clue(clue: Clue, at: &At) -> (Kind, UnreadableObject) 
         name: name.filter(|name| !name.is_empty()),
         malformed: Malformed::Field {
             member: "form".to_owned(),
-            detail: bounded_text("it is wrapped, quoted or edited; give it as kubectl prints it"),
+            detail: trimmed_excerpt_if_not_empty(
+                "it is wrapped, quoted or edited; give it as kubectl prints it",
+            ),
         },
         at: Some(at.place()),
     };

@@ -13,7 +13,7 @@ use crate::inventory::{k0s, unlisted};
 
 impl ObjectCollector<'_> {
     /// The result after all inputs were read.
-    pub(in crate::collect::dump) fn finish(
+    pub(in crate::collect::dump) fn into_observed_and_source(
         mut self,
         mut source: DumpSource,
     ) -> Result<(Observed, DumpSource), DumpError> {
@@ -36,9 +36,9 @@ impl ObjectCollector<'_> {
             });
         }
         let has_rows = !self.rows.is_empty();
-        let has_table_rows = self.warn_if_rows_become_nodes();
-        let has_table = self.add_rows()?;
-        self.add_gaps_for_losses(has_rows, has_table);
+        let has_table_rows = self.warn_and_return_whether_rows_become_nodes();
+        let has_table = self.add_rows_and_return_whether_table_is_used()?;
+        self.add_gaps_for_unread_text(has_rows, has_table);
         let hosted = self.request.hosted.clone();
         let told_version = self.request.server_version.clone();
         let saved = self.saved.take();
@@ -99,28 +99,28 @@ impl ObjectCollector<'_> {
             versions: self.versions.into_iter().map(|(answer, _)| answer).collect(),
             connections: None,
             told_version,
-            nodes: listing(
+            nodes: listing_or_not_asked(
                 found_kinds[Kind::Node as usize],
                 nodes,
                 0,
                 self.page_of_nodes.and_then(page),
                 broken_nodes,
             ),
-            pods: listing(
+            pods: listing_or_not_asked(
                 found_kinds[Kind::Pod as usize],
                 pods,
                 self.passed_over,
                 self.page_of_pods.and_then(page),
                 broken_pods,
             ),
-            leases: listing(
+            leases: listing_or_not_asked(
                 found_kinds[Kind::Lease as usize],
                 self.leases.into_objects(),
                 0,
                 None,
                 broken_leases,
             ),
-            operators: listing(
+            operators: listing_or_not_asked(
                 found_kinds[Kind::Operator as usize],
                 self.operators.into_objects(),
                 0,
@@ -139,7 +139,7 @@ impl ObjectCollector<'_> {
         let controllers = self.control_nodes.into_objects().into_iter();
         self.k0s
             .extend(controllers.map(|it| k0s::K0sObject::ControlNode(it.controller)));
-        k0s::add(&mut observed.extras, self.k0s);
+        k0s::add_controllers_from_objects(&mut observed.extras, self.k0s);
         Ok((observed, source))
     }
 
@@ -195,18 +195,18 @@ fn update_saved_node_gaps(observed: &mut Observed) {
     }
 }
 
-/// The listing of one kind: the kept `items` and the number of ignored objects. It is `NotAsked` if the input had no list
-/// or object of the kind.
-fn listing<T>(
-    found_kinds: bool,
+/// The listing of one kind: the kept `items` and the number of ignored objects. It is `NotAsked` if the input had no
+/// list or object of the kind.
+fn listing_or_not_asked<T>(
+    is_kind_in_input: bool,
     items: Vec<T>,
-    passed_over: usize,
+    ignored_count: usize,
     cut: Option<Cut>,
     broken: Sample<UnreadableObject>,
 ) -> Listing<T> {
-    if found_kinds {
+    if is_kind_in_input {
         Listing::Read {
-            listed: items.len() + passed_over + broken.total(),
+            listed: items.len() + ignored_count + broken.total(),
             items,
             cut,
             broken,

@@ -16,7 +16,7 @@ pub(super) struct Row {
 
 /// Merges two rows of the same node. Keeps the later status, and the most that either row shows: the columns of `-o
 /// wide`, and the labels.
-fn merge(kept: &mut ObservedNode, mut later: ObservedNode) {
+fn merge_later_row_of_same_node(kept: &mut ObservedNode, mut later: ObservedNode) {
     if later.meta.labels.len() < kept.meta.labels.len() {
         later.meta.labels = std::mem::take(&mut kept.meta.labels);
     }
@@ -34,11 +34,11 @@ impl ObjectCollector<'_> {
             self.add_damaged_row(&at);
             return Ok(());
         };
-        self.count_without_adding(Kind::Node);
+        self.count_node_or_pod_without_storing(Kind::Node);
         self.unpacking.raise_allowance_for_object();
         match self.rows.get_mut(&node.meta.name) {
             Some(row) if row.node.kubelet_version != node.kubelet_version => row.contradicted = Some(at),
-            Some(row) => merge(&mut row.node, node),
+            Some(row) => merge_later_row_of_same_node(&mut row.node, node),
             None => {
                 let contradicted = None;
                 self.rows.insert(
@@ -54,9 +54,9 @@ impl ObjectCollector<'_> {
         self.check_object_cap(0)
     }
 
-    /// Returns whether any row of a table will be used as a Node. Even with labels, a row lacks the annotations that show
-    /// who manages the node. If the input also has pods, a plan is made from such rows, so a warning is added.
-    pub(super) fn warn_if_rows_become_nodes(&mut self) -> bool {
+    /// Returns whether any row of a table will be used as a Node. Even with labels, a row lacks the annotations that
+    /// show who manages the node. If the input also has pods, a plan is made from such rows, so a warning is added.
+    pub(super) fn warn_and_return_whether_rows_become_nodes(&mut self) -> bool {
         let mut used = self
             .rows
             .iter()
@@ -89,7 +89,7 @@ impl ObjectCollector<'_> {
     }
 
     /// Adds the rows to the Nodes, after all inputs were read. Returns whether the Nodes depend on a table.
-    pub(super) fn add_rows(&mut self) -> Result<bool, DumpError> {
+    pub(super) fn add_rows_and_return_whether_table_is_used(&mut self) -> Result<bool, DumpError> {
         let mut is_table_used = self.nodes.len() == 0;
         for (
             name,

@@ -60,7 +60,7 @@ impl Excerpt {
         let has = |word: &&str| memchr::memmem::find(text, word.as_bytes()).is_some();
         Ok(Self {
             end: buffer.offset() + length as u64,
-            is_other: is_whole && !OTHER_INPUTS.iter().any(has) && !clues::has_object(text),
+            is_other: is_whole && !OTHER_INPUTS.iter().any(has) && !clues::seems_to_hold_node_or_pod(text),
         })
     }
 }

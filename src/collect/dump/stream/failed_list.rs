@@ -13,7 +13,7 @@ const STARTS: [&str; 6] = [
 ];
 
 /// The message, if a line is an error of kubectl that may be about a list of Nodes or Pods.
-pub(in crate::collect::dump) fn list_error(line: &[u8]) -> Option<String> {
+pub(in crate::collect::dump) fn node_or_pod_list_error_message(line: &[u8]) -> Option<String> {
     STARTS.iter().find(|start| line.starts_with(start.as_bytes()))?;
     let line = String::from_utf8_lossy(line.trim_ascii_end());
     // A list request gets BadRequest only for the token of its next page, so any other BadRequest is about something

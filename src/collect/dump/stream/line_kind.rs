@@ -55,7 +55,7 @@ const KEYS: [&[u8]; 12] = [
     b"gitVersion",
 ];
 
-pub(super) fn kind_of(line: &[u8], behind_separator: bool) -> Line {
+pub(super) fn kind_of(line: &[u8], follows_yaml_separator: bool) -> Line {
     if is_separator(line) {
         return Line::Separator;
     }
@@ -68,7 +68,7 @@ pub(super) fn kind_of(line: &[u8], behind_separator: bool) -> Line {
             let inner = line[1..].trim_ascii_start();
             if matches!(inner.first(), None | Some(b'{' | b'[' | b']' | b'"'))
                 || inner.starts_with(b"null")
-                || (behind_separator && matches!(line.last(), Some(b']' | b',')))
+                || (follows_yaml_separator && matches!(line.last(), Some(b']' | b',')))
             {
                 return Line::Brackets;
             }
@@ -78,7 +78,7 @@ pub(super) fn kind_of(line: &[u8], behind_separator: bool) -> Line {
     if let Some(of) = line.strip_prefix(LOGS) {
         return Line::Logs([b"==== END logs ", of].concat());
     }
-    if let Some(root) = yaml_root(line, behind_separator) {
+    if let Some(root) = yaml_root(line, follows_yaml_separator) {
         return Line::Yaml(root);
     }
     match line.first() {
@@ -103,9 +103,9 @@ pub(super) fn is_jira_fence(line: &[u8]) -> bool {
 }
 
 /// The root of the YAML document that starts with this line, if it is not rather prose, a log or broken JSON.
-fn yaml_root(line: &[u8], behind_separator: bool) -> Option<Root> {
+fn yaml_root(line: &[u8], follows_yaml_separator: bool) -> Option<Root> {
     if let Some(item) = text_after_list_dash(line) {
-        let is_yaml = behind_separator
+        let is_yaml = follows_yaml_separator
             || matches!(item.first(), None | Some(b'{' | b'&' | b'!' | b'#'))
             || key_and_value(item).is_some_and(|(key, _)| KEYS.contains(&key) || key == b"type");
         return is_yaml.then_some(Root::Sequence);
@@ -113,14 +113,15 @@ fn yaml_root(line: &[u8], behind_separator: bool) -> Option<Root> {
     if let Some((key, value)) = key_and_value(line) {
         // A quoted key is JSON if its value continues as in JSON.
         let is_json = line[0] == b'"' && matches!(line.last(), Some(b',' | b'{' | b'['));
-        return (behind_separator || (looks_like_yaml_data(key, value) && !is_json)).then_some(Root::Mapping);
+        return (follows_yaml_separator || (looks_like_yaml_data(key, value) && !is_json))
+            .then_some(Root::Mapping);
     }
     let is_indicator = match line {
         [b'&' | b'!' | b'"' | b'\'', ..] | [b'?' | b':'] | [b'?' | b':', b' ', ..] => true,
         [b'|' | b'>', header @ ..] => header.iter().all(|byte| b"+-123456789".contains(byte)),
         _ => false,
     };
-    (behind_separator && is_indicator).then_some(Root::Other)
+    (follows_yaml_separator && is_indicator).then_some(Root::Other)
 }
 
 /// Whether a line `key: value` looks like YAML and not like prose, although no `---` precedes it.

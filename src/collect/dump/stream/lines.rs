@@ -8,7 +8,9 @@ use crate::collect::dump::unpack::read_error;
 const MAX_LINE: usize = 64 * 1024;
 
 /// Skips white space and byte order marks between texts. Returns the indentation of what follows; `None` at the end.
-pub(super) fn skip_white_space(buffer: &mut TextBuffer<'_>) -> Result<Option<usize>, DumpError> {
+pub(super) fn skip_white_space_and_measure_indent(
+    buffer: &mut TextBuffer<'_>,
+) -> Result<Option<usize>, DumpError> {
     let mut indent = 0;
     loop {
         let Some(byte) = buffer.peek_byte(0).map_err(|error| read_error(buffer, error))? else {

@@ -12,7 +12,7 @@ mod node_table;
 mod version_text;
 mod yaml;
 
-pub(super) use documents::{TextSummary, read};
-pub(super) use failed_list::list_error;
+pub(super) use documents::{TextSummary, collect_objects_from_text};
+pub(super) use failed_list::node_or_pod_list_error_message;
 pub(super) use node_table::{VersionTable, row_name};
 pub(super) use version_text::server_version_of_file;

@@ -26,18 +26,18 @@ pub(in crate::collect::dump) fn server_version_of_file(name: &str, text: &[u8]) 
     let text = String::from_utf8_lossy(&text);
     let lines = text.trim_start_matches('\u{feff}').split(['\n', '\r']);
     let mut lines = lines.map(str::trim).filter(|line| !line.is_empty());
-    let is_named = name.contains("version");
+    let has_version_in_name = name.contains("version");
     // Cilium's sysdump has the version alone. `kubelet --version=raw` prints the same form.
     let is_of_server = ["k8s", "kubernetes", "server", "cluster"]
         .iter()
         .any(|word| name.contains(word));
-    if is_named && is_of_server && lines.clone().count() == 1 {
+    if has_version_in_name && is_of_server && lines.clone().count() == 1 {
         let line = lines.clone().next()?.trim_start_matches('&');
         if line.starts_with("version.Info{") || !line.contains(' ') {
             return parse_version_value(line);
         }
     }
-    let is_output = is_named || lines.clone().all(is_kubectl_version_output_or_prompt);
+    let is_output = has_version_in_name || lines.clone().all(is_kubectl_version_output_or_prompt);
     is_output.then(|| lines.find_map(server_version))?
 }
 

@@ -7,8 +7,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use crate::collect::dump::error::DumpError;
 use crate::collect::dump::text_buffer::TextBuffer;
 
-/// The highest accepted ratio of unpacked to packed size. Dumps compress to about a twentieth, and a stream of zeros to a
-/// thousandth.
+/// The highest accepted ratio of unpacked to packed size. Dumps compress to about a twentieth, and a stream of zeros to
+/// a thousandth.
 pub(super) const MAX_RATIO: u64 = 40;
 /// Below this total unpacked size of all inputs, the compression ratio is not checked.
 pub(crate) const FREE: u64 = 2 << 30;
@@ -25,12 +25,12 @@ pub(in crate::collect::dump) struct Unpacking {
 }
 
 impl Unpacking {
-    /// Starts counting. Below `free` unpacked bytes, the compression ratio is not checked.
-    pub(in crate::collect::dump) fn new(free: u64) -> Self {
+    /// Starts counting. Below `unchecked_bytes` unpacked bytes, the compression ratio is not checked.
+    pub(in crate::collect::dump) fn new(unchecked_bytes: u64) -> Self {
         Self {
             packed: Arc::default(),
             unpacked: Arc::default(),
-            free: Arc::new(free.into()),
+            free: Arc::new(unchecked_bytes.into()),
         }
     }
 

@@ -94,7 +94,7 @@ impl Unpacking {
         archive: &str,
         name: String,
         text: Result<Box<dyn Read + '_>, Unread>,
-        level: usize,
+        nesting_depth: usize,
         each: &mut Each<'_>,
     ) -> Result<(), DumpError> {
         let path = name.strip_prefix(archive).and_then(|it| it.strip_prefix(':'));
@@ -111,10 +111,15 @@ impl Unpacking {
             is_member: true,
             unread,
         };
-        self.unpack_nested(member, level + 1, each)
+        self.unpack_nested(member, nesting_depth + 1, each)
     }
 
-    fn unpack_nested(&self, file: Unpacked<'_>, level: usize, each: &mut Each<'_>) -> Result<(), DumpError> {
+    fn unpack_nested(
+        &self,
+        file: Unpacked<'_>,
+        nesting_depth: usize,
+        each: &mut Each<'_>,
+    ) -> Result<(), DumpError> {
         let Unpacked {
             name,
             mut text,
@@ -129,7 +134,7 @@ impl Unpacking {
         let found = detect_packing(&start);
         let whole = Cursor::new(start).chain(text);
         let text: Box<dyn Read + '_> = match found {
-            Packing::Gzip | Packing::Tar | Packing::Zip if level >= MAX_LEVELS => {
+            Packing::Gzip | Packing::Tar | Packing::Zip if nesting_depth >= MAX_LEVELS => {
                 return Err(DumpError::Packed {
                     file: name,
                     packing: TOO_DEEP,
@@ -146,24 +151,30 @@ impl Unpacking {
                     is_member,
                     unread: None,
                 };
-                return self.unpack_nested(file, level + 1, each);
+                return self.unpack_nested(file, nesting_depth + 1, each);
             }
             Packing::Tar => {
                 return tar::for_each_member(&name, whole, &mut |member, text| {
-                    self.unpack_member(&name, member, text, level, each)
+                    self.unpack_member(&name, member, text, nesting_depth, each)
                 });
             }
             Packing::Zip => {
                 return zip::for_each_member(&name, whole, &mut |member, text| {
                     let inner = match text {
                         Ok(text) => text,
-                        unread => return self.unpack_member(&name, member, unread, level, each),
+                        unread => return self.unpack_member(&name, member, unread, nesting_depth, each),
                     };
                     let mut text = Bounded {
                         inner,
                         unpacking: self.clone(),
                     };
-                    self.unpack_member(&name, member.clone(), Ok(Box::new(&mut text)), level, each)?;
+                    self.unpack_member(
+                        &name,
+                        member.clone(),
+                        Ok(Box::new(&mut text)),
+                        nesting_depth,
+                        each,
+                    )?;
                     // The next member starts where this one ends, also if it is not read.
                     let rest = io::copy(&mut text, &mut io::sink());
                     rest.map(drop).map_err(|error| unpack_error(&member, error))

@@ -20,7 +20,7 @@ impl<R: BufRead> Read for Members<R> {
             if count > 0 || into.is_empty() {
                 return Ok(count);
             }
-            let has_next = skip_zeros(member.get_mut())?;
+            let has_next = has_data_after_skipping_zeros(member.get_mut())?;
             let next = self.0.take().filter(|_| has_next);
             self.0 = next.map(|last| GzDecoder::new(last.into_inner()));
         }
@@ -29,7 +29,7 @@ impl<R: BufRead> Read for Members<R> {
 }
 
 /// Skips zero bytes, and returns whether anything follows them.
-fn skip_zeros(packed: &mut impl BufRead) -> io::Result<bool> {
+fn has_data_after_skipping_zeros(packed: &mut impl BufRead) -> io::Result<bool> {
     loop {
         let rest = packed.fill_buf()?;
         match rest.iter().take_while(|byte| **byte == 0).count() {

@@ -80,10 +80,10 @@ fn pax_path(text: &[u8]) -> Option<Vec<u8>> {
         .map(|extension| extension.value_bytes().to_vec())
 }
 
-/// The error for a header that cannot be read: the underlying reader's error if that failed, and otherwise a message that
-/// the archive is damaged.
-fn header_error(error: io::Error, failed: &Cell<bool>) -> io::Error {
-    if failed.get() {
+/// The error for a header that cannot be read: the underlying reader's error if that failed, and otherwise a message
+/// that the archive is damaged.
+fn header_error(error: io::Error, has_reader_failed: &Cell<bool>) -> io::Error {
+    if has_reader_failed.get() {
         error
     } else {
         Damage("the archive is damaged or was cut: take the dump again").into()

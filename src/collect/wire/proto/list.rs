@@ -228,11 +228,11 @@ const LENGTH: u8 = 2;
 const FIXED32: u8 = 5;
 
 /// A varint, or `None` if it is not complete yet.
-fn read_varint(bytes: &mut &[u8], broken: BrokenList) -> Result<Option<u64>, BrokenList> {
+fn read_varint(bytes: &mut &[u8], error_if_invalid: BrokenList) -> Result<Option<u64>, BrokenList> {
     let end = bytes.iter().take(10).position(|byte| byte & 0x80 == 0);
     match end {
-        Some(_) => decode_varint(bytes).map(Some).map_err(|_| broken),
-        None if bytes.len() >= 10 => Err(broken),
+        Some(_) => decode_varint(bytes).map(Some).map_err(|_| error_if_invalid),
+        None if bytes.len() >= 10 => Err(error_if_invalid),
         None => Ok(None),
     }
 }

@@ -11,7 +11,7 @@ use prost::encoding::{WireType, decode_key, decode_varint};
 use serde::de::DeserializeOwned;
 
 use super::objects;
-use super::read::{Encoded, Members, SeenPod, non_empty_string, undecodable};
+use super::read::{Encoded, Members, SeenPod, non_empty_string, undecodable_object_error};
 use crate::inventory::labels::Wanted;
 use crate::inventory::observed::{ObservedLease, ObservedNode};
 use crate::inventory::read_gap::UnreadableObject;
@@ -57,7 +57,7 @@ pub fn list_meta(bytes: Bytes) -> Result<(Option<String>, Option<String>), prost
 
 /// The reason and the message of an error of the API; `None` if the body is something else.
 pub fn refusal(body: &[u8]) -> Option<(Option<String>, Option<String>)> {
-    let status = objects::Status::decode(unwrapped(body)?).ok()?;
+    let status = objects::Status::decode(object_without_envelope(body)?).ok()?;
     Some((
         non_empty_string(&status.reason),
         non_empty_string(&status.message),
@@ -65,7 +65,7 @@ pub fn refusal(body: &[u8]) -> Option<(Option<String>, Option<String>)> {
 }
 
 /// A single object without the envelope that a server puts around it.
-pub(crate) fn unwrapped(body: &[u8]) -> Option<Bytes> {
+pub(crate) fn object_without_envelope(body: &[u8]) -> Option<Bytes> {
     #[derive(Clone, PartialEq, Message)]
     struct Unknown {
         #[prost(bytes = "bytes", tag = "2")]
@@ -86,11 +86,13 @@ pub(crate) fn members(bytes: Bytes) -> Result<Members<Bytes>, Box<UnreadableObje
         status: Bytes,
     }
     if bytes.len() > SMALL && count_fields(&bytes, 3) > MAX_FIELDS {
-        return Err(undecodable(&format_args!("more than {MAX_FIELDS} fields")));
+        return Err(undecodable_object_error(&format_args!(
+            "more than {MAX_FIELDS} fields"
+        )));
     }
     let mut object = Object::default();
     if let Err(error) = object.merge(bytes) {
-        let mut broken = undecodable(&error);
+        let mut broken = undecodable_object_error(&error);
         // The part before the error may contain the object's name.
         if let Ok(metadata) = objects::ObjectMeta::decode(object.metadata) {
             broken.name = non_empty_string(&metadata.name);

@@ -1,7 +1,7 @@
 //! The commands that verify a gap by hand and grant missing access.
 
 use crate::inventory::component::{COMPONENT_NAMESPACE, Component, OPENSHIFT_PROXY_NAMESPACE};
-use crate::inventory::daemon_set::object_of_pod;
+use crate::inventory::daemon_set::kind_and_name_for_kubectl;
 use crate::inventory::gap::{GapReason, Grant, UnreadKind, UnreadPod};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::report::Source;
@@ -11,7 +11,7 @@ pub(crate) const GRANTED_VERBS: &[&str] = &["list"];
 
 /// The sentence above the commands that grant access. It names the cluster, because the commands do not: the flags of
 /// the user who was refused would fail with an administrator's kubeconfig, or would make the request as that user.
-pub(crate) fn who_grants(source: &Source) -> String {
+pub(crate) fn sentence_above_grant_commands(source: &Source) -> String {
     let cluster = match (source.cluster(), source.api_server.as_deref()) {
         (_, None) => "this cluster".to_owned(),
         (name, Some(server)) if name == server => format!("the cluster at {server}"),
@@ -21,15 +21,15 @@ pub(crate) fn who_grants(source: &Source) -> String {
 }
 
 /// The namespaces of all components, given that of kube-apiserver. OpenShift has one for each.
-pub(super) fn component_namespaces(of_apiserver: &str) -> Vec<&str> {
-    match of_apiserver {
+pub(super) fn component_namespaces(apiserver_namespace: &str) -> Vec<&str> {
+    match apiserver_namespace {
         "openshift-kube-apiserver" => vec![
-            of_apiserver,
+            apiserver_namespace,
             "openshift-kube-controller-manager",
             "openshift-kube-scheduler",
             OPENSHIFT_PROXY_NAMESPACE,
         ],
-        _ => vec![of_apiserver],
+        _ => vec![apiserver_namespace],
     }
 }
 
@@ -128,7 +128,7 @@ fn verify_command_for_read(gap: &ReadGap) -> String {
 
 fn verify_command_for_pod(component: Component, kind: UnreadKind, pod: &UnreadPod, flags: &str) -> String {
     let namespace = shell_word(pod.namespace.as_deref().unwrap_or(COMPONENT_NAMESPACE));
-    let name = shell_word(&object_of_pod(&pod.pod));
+    let name = shell_word(&kind_and_name_for_kubectl(&pod.pod));
     match (kind, pod.container.as_deref()) {
         (UnreadKind::Image, Some(container)) => {
             let container = shell_word(container);

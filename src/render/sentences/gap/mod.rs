@@ -10,10 +10,10 @@ mod summary;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use commands::{GRANTED_VERBS, grant_commands, who_grants};
+pub(crate) use commands::{GRANTED_VERBS, grant_commands, sentence_above_grant_commands};
 pub(crate) use reason::{GapText, gap_brief};
 pub use reason::{gap, gap_reason};
-pub(crate) use summary::gap_in;
+pub(crate) use summary::gap_texts_for_report;
 pub(in crate::render) use summary::{
     command_for_dump, dump_command, gap_headline, gap_with_kubectl_flags, is_covered_by_first_or_last_lines,
     reason_asking_for_json_version, report_specific_reason,

@@ -3,7 +3,7 @@
 use crate::inventory::read_gap::{
     CutClue, FilePlace, Malformed, ReadGap, Resource, Sample, Skipped, UnreadableObject,
 };
-use crate::render::sentences::{count, list, names, thousands};
+use crate::render::sentences::{count, list, names, with_thousands_separators};
 
 pub(super) const NAMED: usize = 5;
 
@@ -49,12 +49,12 @@ pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
                 (0, _) => format!("the {what} were not read, so {missed}: {fault}"),
                 (read, _) => format!(
                     "only {} of the {what} were read, the rest was not assessed: {fault}",
-                    thousands(read)
+                    with_thousands_separators(read)
                 ),
             }
         }
         ReadGap::DaemonSetPods { daemon_set, fault } => {
-            let status = if daemon_set.is_updated() {
+            let status = if daemon_set.are_all_pods_updated() {
                 ""
             } else {
                 ", and its status does not show that all are updated"
@@ -75,7 +75,7 @@ pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
             let (file, line) = at
                 .as_ref()
                 .map_or(("a file", None), |at| (at.file.as_str(), Some(at.line)));
-            let line = line.map_or_default(|line| format!(" {}", thousands(line)));
+            let line = line.map_or_default(|line| format!(" {}", with_thousands_separators(line)));
             match sign {
                 CutClue::LastLineUnended => format!(
                     "{file} ends in the middle of line{line} and may have been cut there: take the dump again, or \
@@ -117,7 +117,7 @@ pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
         ReadGap::SavedNodesLost { listed, held } => format!(
             "the saved file counts {} and holds {}, so it was cut or edited: save the cluster again",
             count(*listed, "node"),
-            thousands(*held)
+            with_thousands_separators(*held)
         ),
         ReadGap::UnlistedNodes {
             nodes, is_live: true, ..
@@ -144,7 +144,7 @@ pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
                 .collect();
             let more = match answers.more() {
                 0 => String::new(),
-                more => format!(" and {} more", thousands(more)),
+                more => format!(" and {} more", with_thousands_separators(more)),
             };
             format!(
                 "the input has more than one server version: {}{more}; give the files of one cluster, or the version \

@@ -54,15 +54,15 @@ pub(in crate::render) fn report_specific_reason(reason: &GapReason, report: &Rep
 }
 
 /// The texts of a gap of this report.
-pub(crate) fn gap_in(own: &Gap, report: &Report) -> GapText {
-    gap_with_kubectl_flags(own, report, &report.source.kubectl_flags)
+pub(crate) fn gap_texts_for_report(report_gap: &Gap, report: &Report) -> GapText {
+    gap_with_kubectl_flags(report_gap, report, &report.source.kubectl_flags)
 }
 
 /// The texts of a gap of this report, with these `flags` in its kubectl commands.
-pub(in crate::render) fn gap_with_kubectl_flags(own: &Gap, report: &Report, flags: &str) -> GapText {
-    let mut text = gap(own, flags);
-    text.reason = report_specific_reason(&own.reason, report).unwrap_or(text.reason);
-    if reason_asking_for_json_version(&own.reason, report.source.mode, report.spec()).is_some() {
+pub(in crate::render) fn gap_with_kubectl_flags(report_gap: &Gap, report: &Report, flags: &str) -> GapText {
+    let mut text = gap(report_gap, flags);
+    text.reason = report_specific_reason(&report_gap.reason, report).unwrap_or(text.reason);
+    if reason_asking_for_json_version(&report_gap.reason, report.source.mode, report.spec()).is_some() {
         text.verify = Some(format!("{VERSION_AS_JSON}{flags}"));
     }
     text

@@ -6,13 +6,13 @@ mod ticket;
 use serde::de::IgnoredAny;
 
 use super::excerpt::Excerpt;
-use super::failed_list::list_error;
+use super::failed_list::node_or_pod_list_error_message;
 use super::line_kind::{
     Line, Root, is_flow_yaml, is_jira_fence, key_and_value, kind_of, text_after_list_dash,
 };
 use super::lines::{
     consume_line, current_line, is_byte_order_mark, is_last_line_without_break, may_be_cut_key_or_separator,
-    read_line, skip_white_space,
+    read_line, skip_white_space_and_measure_indent,
 };
 use super::node_table::Table;
 use super::yaml::{self, End};
@@ -53,33 +53,33 @@ pub(in crate::collect::dump) struct TextSummary {
     pub(in crate::collect::dump) other_output: Option<&'static str>,
 }
 
-/// Reads a whole text into the collector; `is_named` if `-f` names it directly.
-pub(in crate::collect::dump) fn read(
+/// Reads a whole text into the collector; `is_given_directly` if `-f` names it directly.
+pub(in crate::collect::dump) fn collect_objects_from_text(
     buffer: &mut TextBuffer<'_>,
     objects: &mut ObjectCollector<'_>,
-    is_named: bool,
+    is_given_directly: bool,
 ) -> (TextSummary, Result<(), DumpError>) {
-    buffer.set_limit(is_named.then_some(MAX_PREAMBLE));
+    buffer.set_limit(is_given_directly.then_some(MAX_PREAMBLE));
     let mut stream = Stream {
         buffer,
         objects,
         held: TextSummary::default(),
-        table: Table::new(is_named),
+        table: Table::new(is_given_directly),
         clues: ClueFinder::default(),
-        behind_separator: false,
+        follows_yaml_separator: false,
         has_text: false,
         interrupted: None,
-        is_named,
+        is_given_directly,
         has_row: false,
         excerpt: Excerpt::default(),
         broken_excerpt: None,
         described: None,
     };
-    let read = stream.read();
-    let mut read = stream.finish_text(read);
+    let read = stream.read_all_documents_and_lines();
+    let mut read = stream.report_broken_excerpt_or_describe_output(read);
     // Any other error is reported whatever else the text contains.
     if read.as_ref().is_err_and(DumpError::is_content_error)
-        && !is_named
+        && !is_given_directly
         && !stream.objects.text_has_node_or_pod()
     {
         let is_binary =
@@ -102,12 +102,12 @@ struct Stream<'s, 'r, 'q> {
     table: Table,
     /// Finds the clues of Nodes and Pods in the lines between documents.
     clues: ClueFinder,
-    behind_separator: bool,
+    follows_yaml_separator: bool,
     /// Whether a line was skipped that is no part of a document, such as a prompt or prose.
     has_text: bool,
     /// The place where other text ended the last YAML document with a useful object, and the document's indentation.
     interrupted: Option<(At, usize)>,
-    is_named: bool,
+    is_given_directly: bool,
     has_row: bool,
     /// The last excerpt that was examined, and the error in the first one that was skipped.
     excerpt: Excerpt,
@@ -117,16 +117,16 @@ struct Stream<'s, 'r, 'q> {
 }
 
 impl Stream<'_, '_, '_> {
-    fn read(&mut self) -> Result<(), DumpError> {
-        while let Some(indent) = skip_white_space(self.buffer)? {
+    fn read_all_documents_and_lines(&mut self) -> Result<(), DumpError> {
+        while let Some(indent) = skip_white_space_and_measure_indent(self.buffer)? {
             self.held.any = true;
-            let behind_separator = std::mem::take(&mut self.behind_separator);
+            let follows_yaml_separator = std::mem::take(&mut self.follows_yaml_separator);
             if self.buffer.rest()[0] == b'{' && !starts_with_jira_fence(self.buffer)? {
                 self.read_or_skip_document(|stream| {
-                    stream.read_bracketed_document(indent, behind_separator)
+                    stream.read_bracketed_document(indent, follows_yaml_separator)
                 })?;
             } else {
-                self.read_from_line(indent, behind_separator)?;
+                self.read_or_skip_from_current_line(indent, follows_yaml_separator)?;
             }
         }
         Ok(())
@@ -136,7 +136,7 @@ impl Stream<'_, '_, '_> {
     fn search_rest_for_clues(&mut self) -> Result<(), DumpError> {
         let (at, mut clues) = (self.buffer.place_at(0), ClueFinder::default());
         let searched = clues.scan_rest(self.buffer, |clue| {
-            if clue.is_object() {
+            if clue.is_node_or_pod_object() {
                 self.held.has_broken_object = true;
                 return Ok(());
             }
@@ -148,18 +148,24 @@ impl Stream<'_, '_, '_> {
     }
 
     /// Reads the document, table row or version that starts on the current line, or skips the line.
-    fn read_from_line(&mut self, indent: usize, behind_separator: bool) -> Result<(), DumpError> {
+    fn read_or_skip_from_current_line(
+        &mut self,
+        indent: usize,
+        follows_yaml_separator: bool,
+    ) -> Result<(), DumpError> {
         let (at, is_unended) = (self.buffer.place_at(0), is_last_line_without_break(self.buffer)?);
         let raw = current_line(self.buffer)?;
         let plain = without_colours(raw);
         let is_coloured = plain.len() != raw.len();
         let text = &plain.trim_ascii().to_vec()[..];
-        let kind = kind_of(text, behind_separator);
-        if matches!(kind, Line::Text | Line::Separator | Line::Comment) && list_error(text).is_none() {
+        let kind = kind_of(text, follows_yaml_separator);
+        if matches!(kind, Line::Text | Line::Separator | Line::Comment)
+            && node_or_pod_list_error_message(text).is_none()
+        {
             self.held.has_yaml |=
                 kind != Line::Text || text_after_list_dash(text).is_some() || text.ends_with(b":");
             if let Some(parts) = self.table.classify_line(text, &at, is_unended) {
-                self.add_table_parts(parts, &at)?;
+                self.add_nodes_and_damage_from_table_line(parts, &at)?;
                 self.note_document_start();
                 return consume_line(self.buffer);
             }
@@ -171,7 +177,7 @@ impl Stream<'_, '_, '_> {
             }
             Line::Brackets => {
                 return self.read_or_skip_document(|stream| {
-                    stream.read_bracketed_document(indent, behind_separator)
+                    stream.read_bracketed_document(indent, follows_yaml_separator)
                 });
             }
             Line::Yaml(root) => {
@@ -192,7 +198,7 @@ impl Stream<'_, '_, '_> {
             }
             // An object may follow the marker on the same line.
             Line::Separator => {
-                (self.behind_separator, self.interrupted) = (true, None);
+                (self.follows_yaml_separator, self.interrupted) = (true, None);
                 self.buffer.consume(3);
                 let rest = self
                     .buffer
@@ -223,18 +229,18 @@ impl Stream<'_, '_, '_> {
                 self.objects.follows_list = false;
             }
             Line::Comment => {
-                self.behind_separator = behind_separator;
+                self.follows_yaml_separator = follows_yaml_separator;
                 return self.skip_line(at, true);
             }
             Line::Text => {
-                if behind_separator
+                if follows_yaml_separator
                     && is_unended
                     && may_be_cut_key_or_separator(text)
                     && self.objects.text_has_node_or_pod()
                 {
                     self.objects.add_cut_file_gap(CutClue::LastLineUnended, &at);
                 }
-                self.examine_other_text(text, &at)?;
+                self.record_hints_from_non_document_line(text, &at)?;
                 return self.skip_line(at, false);
             }
         }
@@ -250,8 +256,8 @@ impl Stream<'_, '_, '_> {
                 found = self.clues.scan_piece(piece);
             }
         })?;
-        if is_comment || !found.iter().any(Clue::is_object) {
-            let mut rows = found.into_iter().filter(|clue| !clue.is_object());
+        if is_comment || !found.iter().any(Clue::is_node_or_pod_object) {
+            let mut rows = found.into_iter().filter(|clue| !clue.is_node_or_pod_object());
             return rows.try_for_each(|row| self.objects.add_clue(row, &at, ClueSource::Line));
         }
         self.held.has_broken_object = true;
@@ -272,7 +278,11 @@ impl Stream<'_, '_, '_> {
     }
 
     /// Reads a document that starts with a bracket. JSON is YAML too, but is read many times faster on its own.
-    fn read_bracketed_document(&mut self, indent: usize, behind_separator: bool) -> Result<(), DumpError> {
+    fn read_bracketed_document(
+        &mut self,
+        indent: usize,
+        follows_yaml_separator: bool,
+    ) -> Result<(), DumpError> {
         self.note_document_start();
         let Self { buffer, objects, .. } = self;
         buffer
@@ -283,21 +293,27 @@ impl Stream<'_, '_, '_> {
             let mut values = serde_json::Deserializer::from_slice(start).into_iter::<IgnoredAny>();
             matches!(values.next(), Some(Err(error)) if !ends_too_early(start, &error))
         };
-        if is_flow_yaml(start) || (behind_separator && is_no_json()) {
+        if is_flow_yaml(start) || (follows_yaml_separator && is_no_json()) {
             return self.read_yaml_document(Root::Flow, indent);
         }
         Documents { buffer, objects }.read_document()?;
-        check_rest_of_line(buffer)
+        reject_text_after_json_document(buffer)
     }
 
     fn read_yaml_document(&mut self, root: Root, indent: usize) -> Result<(), DumpError> {
         self.note_document_start();
-        let useful = self.objects.useful_count();
+        let useful = self.objects.useful_object_count();
         // In these cases a syntax error is reported anyway, so the search for clues of objects is skipped to save time.
-        let mut has_object = self.is_named || self.objects.text_has_node_or_pod();
-        let read = yaml::read(self.buffer, self.objects, &mut has_object, root, indent);
-        let end = read.inspect_err(|_| self.held.has_broken_object = has_object)?;
-        if end == End::Text && root != Root::Flow && self.objects.useful_count() > useful {
+        let mut seems_to_hold_node_or_pod = self.is_given_directly || self.objects.text_has_node_or_pod();
+        let read = yaml::collect_objects_from_document(
+            self.buffer,
+            self.objects,
+            &mut seems_to_hold_node_or_pod,
+            root,
+            indent,
+        );
+        let end = read.inspect_err(|_| self.held.has_broken_object = seems_to_hold_node_or_pod)?;
+        if end == End::Text && root != Root::Flow && self.objects.useful_object_count() > useful {
             self.interrupted = Some((self.buffer.place_at(0), indent));
         }
         Ok(())
@@ -314,7 +330,7 @@ fn starts_with_jira_fence(buffer: &mut TextBuffer<'_>) -> Result<bool, DumpError
 
 /// Checks the rest of the line on which a JSON document ends. After a JSON document, the line may contain only white
 /// space, a comment or another JSON document.
-fn check_rest_of_line(buffer: &mut TextBuffer<'_>) -> Result<(), DumpError> {
+fn reject_text_after_json_document(buffer: &mut TextBuffer<'_>) -> Result<(), DumpError> {
     let mut at = 0;
     loop {
         match buffer.peek_byte(at).map_err(|error| read_error(buffer, error))? {
@@ -344,11 +360,11 @@ fn check_rest_of_line(buffer: &mut TextBuffer<'_>) -> Result<(), DumpError> {
 }
 
 /// Skips a container's logs, up to the line that ends them.
-fn skip_container_logs(buffer: &mut TextBuffer<'_>, end: &[u8]) -> Result<(), DumpError> {
+fn skip_container_logs(buffer: &mut TextBuffer<'_>, end_marker: &[u8]) -> Result<(), DumpError> {
     consume_line(buffer)?;
     loop {
         // Logs need not end with a line break: the marker may be on their last line.
-        if current_line(buffer)?.ends_with(end) {
+        if current_line(buffer)?.ends_with(end_marker) {
             return consume_line(buffer);
         }
         if buffer

@@ -6,7 +6,7 @@ use crate::collect::dump::clues::Clue;
 use crate::collect::dump::error::{At, DumpError};
 use crate::collect::dump::objects::ClueSource;
 use crate::collect::dump::stream::excerpt::Excerpt;
-use crate::collect::dump::stream::failed_list::list_error;
+use crate::collect::dump::stream::failed_list::node_or_pod_list_error_message;
 use crate::collect::dump::stream::node_table::{self, Part};
 
 /// The longest text, in bytes, that is treated as a support ticket. Beyond it, the slow search for broken excerpts is
@@ -21,8 +21,11 @@ const WRAPPED_TABLE: &str = "the table of kubectl get nodes with wrapped lines, 
 impl Stream<'_, '_, '_> {
     /// The result for the whole text. A broken excerpt is only a warning if the text also has a table of nodes, which
     /// shows that it is a support ticket; otherwise it is an error.
-    pub(super) fn finish_text(&mut self, read: Result<(), DumpError>) -> Result<(), DumpError> {
-        if self.is_named
+    pub(super) fn report_broken_excerpt_or_describe_output(
+        &mut self,
+        read_result: Result<(), DumpError>,
+    ) -> Result<(), DumpError> {
+        if self.is_given_directly
             && self.held.other_output == Some(DESCRIBE_OUTPUT)
             && !self.objects.text_has_node_or_pod()
         {
@@ -36,9 +39,9 @@ impl Stream<'_, '_, '_> {
             Some(error) => {
                 self.objects
                     .warn(format!("a text without Nodes or Pods was skipped: {error}"));
-                read
+                read_result
             }
-            None => read,
+            None => read_result,
         }
     }
 
@@ -48,15 +51,19 @@ impl Stream<'_, '_, '_> {
         read: impl FnOnce(&mut Self) -> Result<(), DumpError>,
     ) -> Result<(), DumpError> {
         self.table.close();
-        if !self.is_named || self.buffer.offset() > LONGEST_TICKET {
+        if !self.is_given_directly || self.buffer.offset() > LONGEST_TICKET {
             return read(self);
         }
         if self.buffer.offset() >= self.excerpt.end {
             self.excerpt = Excerpt::of(self.buffer)?;
         }
-        let (excerpt, start, useful) = (self.excerpt, self.buffer.offset(), self.objects.useful_count());
+        let (excerpt, start, useful) = (
+            self.excerpt,
+            self.buffer.offset(),
+            self.objects.useful_object_count(),
+        );
         let read = read(self);
-        if !excerpt.is_other || self.objects.useful_count() > useful {
+        if !excerpt.is_other || self.objects.useful_object_count() > useful {
             return read;
         }
         let left = excerpt.end.checked_sub(self.buffer.offset());
@@ -73,14 +80,18 @@ impl Stream<'_, '_, '_> {
     }
 
     /// Adds what one line of a table of nodes gave: a node, or the place of a damaged row.
-    pub(super) fn add_table_parts(&mut self, parts: Vec<Part>, at: &At) -> Result<(), DumpError> {
+    pub(super) fn add_nodes_and_damage_from_table_line(
+        &mut self,
+        parts: Vec<Part>,
+        at: &At,
+    ) -> Result<(), DumpError> {
         for part in parts {
             match part {
                 Part::Node(node) => {
                     self.has_row = true;
                     self.objects.add_table_row(&node.to_string(), at.clone())?;
                 }
-                Part::Wrapped if self.is_named => {
+                Part::Wrapped if self.is_given_directly => {
                     let (at, found) = (at.clone(), WRAPPED_TABLE);
                     return Err(DumpError::NotObjects { at, found });
                 }
@@ -93,9 +104,13 @@ impl Stream<'_, '_, '_> {
     }
 
     /// Looks at a line of other text for an error of kubectl, a command, and outputs that people take for a dump.
-    pub(super) fn examine_other_text(&mut self, text: &[u8], at: &At) -> Result<(), DumpError> {
+    pub(super) fn record_hints_from_non_document_line(
+        &mut self,
+        text: &[u8],
+        at: &At,
+    ) -> Result<(), DumpError> {
         self.has_text = true;
-        if let Some(message) = list_error(text) {
+        if let Some(message) = node_or_pod_list_error_message(text) {
             self.objects.add_list_error(&message, at);
         } else if let Some(is_list) = node_table::command_lists_nodes_or_pods(text) {
             self.objects.follows_list &= is_list;

@@ -84,12 +84,17 @@ enum HeaderEnd {
 }
 
 impl OpenTable {
-    const fn new(is_nodes: bool, last: u64, step: u64, margin: usize) -> Self {
+    const fn new(
+        is_node_table: bool,
+        last_line_number: u64,
+        lines_per_row: u64,
+        words_before_header: usize,
+    ) -> Self {
         Self {
-            is_nodes,
-            last,
-            step,
-            margin,
+            is_nodes: is_node_table,
+            last: last_line_number,
+            step: lines_per_row,
+            margin: words_before_header,
             is_folded: false,
             tail: HeaderEnd::Unknown,
         }
@@ -154,7 +159,7 @@ pub(super) fn is_header_or_node_row(line: &[u8]) -> bool {
     may_be_header_or_row(line) && {
         let line = String::from_utf8_lossy(line);
         let words = shape::words(&line);
-        words.windows(2).any(|pair| pair == ["NAME", "STATUS"]) || shape::has_row(&words)
+        words.windows(2).any(|pair| pair == ["NAME", "STATUS"]) || shape::contains_node_row(&words)
     }
 }
 
@@ -192,7 +197,7 @@ impl Table {
         if self.open.is_some() || may_be_header_or_row(line) {
             let text = String::from_utf8_lossy(line);
             let words = shape::words(&text);
-            if shape::is_decoration_or_warning(&text, &words) && !shape::has_row(&words) {
+            if shape::is_decoration_or_warning(&text, &words) && !shape::contains_node_row(&words) {
                 return None;
             }
             let is_comment = text.starts_with(['#', '%']);
@@ -207,11 +212,11 @@ impl Table {
         None
     }
 
-    /// Classifies the words of a line; `above` is the state after the previous lines. `None` if the line is no part of a
-    /// table of nodes.
+    /// Classifies the words of a line; `state_before_line` is the state after the previous lines. `None` if the line is
+    /// no part of a table of nodes.
     fn classify_words(
         &mut self,
-        above: &Self,
+        state_before_line: &Self,
         words: &[&str],
         at: &At,
         (is_comment, may_be_cut): (bool, bool),
@@ -219,8 +224,8 @@ impl Table {
         if !is_comment && let Some(margin) = words.iter().position(|word| *word == "NAME") {
             return self.read_header(words, margin, at);
         }
-        if let Some(other) = above.open.filter(|open| !open.is_nodes) {
-            if completes_wrapped_header(above.previous.as_ref(), words) {
+        if let Some(other) = state_before_line.open.filter(|open| !open.is_nodes) {
+            if completes_wrapped_header(state_before_line.previous.as_ref(), words) {
                 return Some(vec![Part::Wrapped]);
             }
             // Another table may have rows of the same form, but never with the role that most nodes have.
@@ -229,8 +234,8 @@ impl Table {
                 return None;
             }
         }
-        let open = above.open.filter(|open| open.is_nodes);
-        let row = row::read(
+        let open = state_before_line.open.filter(|open| open.is_nodes);
+        let row = row::parse_node_row(
             words,
             open.is_some_and(|open| open.is_next_line(at.line)),
             may_be_cut,
@@ -240,10 +245,10 @@ impl Table {
         };
         let open = open.unwrap_or(OpenTable::new(true, at.line, 1, 0));
         self.open = Some(open.advanced_to_line(at.line));
-        let lost_above = above.previous.as_ref().and_then(|(line, at)| {
+        let lost_above = state_before_line.previous.as_ref().and_then(|(line, at)| {
             let line = String::from_utf8_lossy(line);
             let words = shape::words(&line);
-            let is_lost = above.is_interrupted || is_lost_row(&words) || is_bare_name(&words);
+            let is_lost = state_before_line.is_interrupted || is_lost_row(&words) || is_bare_name(&words);
             is_lost.then(|| Part::for_unread_line(&words, at))
         });
         let joined = has_other_row_or_omission(&row, open).then(|| Part::Damage(at.clone()));
@@ -251,15 +256,19 @@ impl Table {
         Some(parts.into_iter().flatten().collect())
     }
 
-    /// Reads a header: a line that has the word NAME after `margin` other words. `None` if the table does not list nodes.
-    fn read_header(&mut self, words: &[&str], margin: usize, at: &At) -> Option<Vec<Part>> {
+    /// Reads a header: a line that has the word NAME after `words_before_header` other words. `None` if the table does
+    /// not list nodes.
+    fn read_header(&mut self, words: &[&str], words_before_header: usize, at: &At) -> Option<Vec<Part>> {
         let is_nodes = matches!(
-            words[margin + 1..],
+            words[words_before_header + 1..],
             ["STATUS", "ROLES", "AGE", "VERSION", ..] | ["STATUS", "ROLES", "VERSION", ..]
         );
-        let headings = words[margin..].iter().take_while(|word| is_heading(word)).count();
-        let after = &words[margin + headings..];
-        let tail = match words[margin + headings - 1] {
+        let headings = words[words_before_header..]
+            .iter()
+            .take_while(|word| is_heading(word))
+            .count();
+        let after = &words[words_before_header + headings..];
+        let tail = match words[words_before_header + headings - 1] {
             _ if shape::ends_with_dots(after) => HeaderEnd::Dots,
             "VERSION" => HeaderEnd::Version,
             "CONTAINER-RUNTIME" => HeaderEnd::Runtime,
@@ -268,28 +277,33 @@ impl Table {
         let step = if is_nodes { ANY_STEP } else { 1 };
         self.open = Some(OpenTable {
             tail,
-            ..OpenTable::new(is_nodes, at.line, step, margin)
+            ..OpenTable::new(is_nodes, at.line, step, words_before_header)
         });
-        let is_joined = shape::has_row(words)
-            || shape::says_omission(after)
+        let is_joined = shape::contains_node_row(words)
+            || shape::has_phrase_for_omitted_output(after)
             || shape::is_piece_of_row(after)
             || is_bare_name(after)
-            || is_lost_row(&words[..margin]);
+            || is_lost_row(&words[..words_before_header]);
         let damage = is_joined.then(|| Part::Damage(at.clone()));
         is_nodes.then(|| damage.into_iter().collect())
     }
 
     /// Reads the first line after a table of nodes that is not a row.
-    fn read_line_below_row(&mut self, mut open: OpenTable, words: &[&str], at: &At) -> Option<Vec<Part>> {
-        let own = words.get(open.margin..).unwrap_or_default();
+    fn read_line_below_row(
+        &mut self,
+        mut open_table: OpenTable,
+        words: &[&str],
+        at: &At,
+    ) -> Option<Vec<Part>> {
+        let own = words.get(open_table.margin..).unwrap_or_default();
         let is_inside =
-            open.is_next_line(at.line) && !own.is_empty() && !shape::is_command_prompt_or_comment(own);
-        open.is_folded |= open.step == ANY_STEP && own.iter().all(|word| is_heading(word));
-        let is_column = is_inside && open.is_folded && !shape::has_row(own);
+            open_table.is_next_line(at.line) && !own.is_empty() && !shape::is_command_prompt_or_comment(own);
+        open_table.is_folded |= open_table.step == ANY_STEP && own.iter().all(|word| is_heading(word));
+        let is_column = is_inside && open_table.is_folded && !shape::contains_node_row(own);
         let is_damage = is_lost_row(own)
             || is_inside && !is_column && (shape::starts_like_row(own) || shape::is_remark_in_brackets(own));
         if is_damage || is_column {
-            self.open = Some(open.advanced_to_line(at.line));
+            self.open = Some(open_table.advanced_to_line(at.line));
             return Some(
                 is_damage
                     .then(|| Part::for_unread_line(own, at))
@@ -311,10 +325,10 @@ fn is_bare_name(words: &[&str]) -> bool {
     matches!(words, [word] if shape::is_name(word))
 }
 
-/// Whether the words of a line next to a row stand for a row that is not read. What looks like a whole row is reported as
-/// a clue instead.
+/// Whether the words of a line next to a row stand for a row that is not read. What looks like a whole row is reported
+/// as a clue instead.
 fn is_lost_row(words: &[&str]) -> bool {
-    !shape::has_row(words) && (shape::is_omission(words) || shape::is_piece_of_row(words))
+    !shape::contains_node_row(words) && (shape::is_omission_marker(words) || shape::is_piece_of_row(words))
 }
 
 /// Whether a header of another table and these words together are the header of nodes.
@@ -344,9 +358,9 @@ fn has_other_row_or_omission(row: &row::Row<'_>, table: OpenTable) -> bool {
     before
         .iter()
         .any(|word| shape::is_name(word) || *word == "<none>")
-        || shape::is_omission(before)
-        || shape::has_row(row.after)
+        || shape::is_omission_marker(before)
+        || shape::contains_node_row(row.after)
         || shape::has_start_of_row(row.after)
-        || shape::says_omission(rest)
+        || shape::has_phrase_for_omitted_output(rest)
         || is_too_long
 }

@@ -12,9 +12,13 @@ pub(super) struct Row<'w> {
     pub(super) after: &'w [&'w str],
 }
 
-/// Reads the words of a line as a row. If `is_sure` says that the line is inside the table, edited words are tolerated.
-/// `may_be_cut` is true for a last line without a line break.
-pub(super) fn read<'w>(words: &'w [&'w str], is_sure: bool, may_be_cut: bool) -> Option<Row<'w>> {
+/// Reads the words of a line as a row. If `is_inside_table` says that the line is inside the table, edited words are
+/// tolerated. `may_be_cut` is true for a last line without a line break.
+pub(super) fn parse_node_row<'w>(
+    words: &'w [&'w str],
+    is_inside_table: bool,
+    may_be_cut: bool,
+) -> Option<Row<'w>> {
     let status = 1 + words
         .get(1..)?
         .iter()
@@ -24,11 +28,11 @@ pub(super) fn read<'w>(words: &'w [&'w str], is_sure: bool, may_be_cut: bool) ->
         .iter()
         .any(|word| word.chars().all(char::is_alphabetic));
     let (roles, version, wide) = match &words[status + 1..] {
-        [roles, age, version, wide @ ..] if is_age(age) && (is_sure || is_version(version)) => {
+        [roles, age, version, wide @ ..] if is_age(age) && (is_inside_table || is_version(version)) => {
             (roles, version, wide)
         }
         [roles, _, version, wide @ ..] | [roles, version, wide @ ..]
-            if is_sure && !is_sentence && is_version(version) =>
+            if is_inside_table && !is_sentence && is_version(version) =>
         {
             (roles, version, wide)
         }

@@ -62,7 +62,7 @@ fn is_made_of(word: &str, characters: &str) -> bool {
 
 /// Whether the words look like a row: a status, and a version after at most the roles and the age. A sentence has
 /// neither such a column nor the status as its second word.
-pub(super) fn has_row(words: &[&str]) -> bool {
+pub(super) fn contains_node_row(words: &[&str]) -> bool {
     let mut statuses = (0..words.len()).filter(|at| ready_condition_status(words[*at]).is_some());
     statuses.any(|at| {
         let rest = &words[at + 1..];
@@ -81,7 +81,7 @@ pub(super) fn row_name<'w>(words: &[&'w str]) -> Option<&'w str> {
     let mut names = words
         .array_windows()
         .filter(|[_, status]| ready_condition_status(status).is_some());
-    has_row(words).then(|| match (names.next(), names.next()) {
+    contains_node_row(words).then(|| match (names.next(), names.next()) {
         (Some([name, _]), None) => name.trim_start_matches('#').trim_start_matches("node/"),
         _ => "",
     })
@@ -135,8 +135,10 @@ pub(super) fn is_piece_of_row(words: &[&str]) -> bool {
 }
 
 /// Whether a line says that something was left out, by dots or in words.
-pub(super) fn is_omission(words: &[&str]) -> bool {
-    is_not_utf8(words) || starts_with_dots(words) || !is_command(words) && says_omission(words)
+pub(super) fn is_omission_marker(words: &[&str]) -> bool {
+    is_not_utf8(words)
+        || starts_with_dots(words)
+        || !is_command(words) && has_phrase_for_omitted_output(words)
 }
 
 pub(super) fn ends_with_dots(words: &[&str]) -> bool {
@@ -154,7 +156,7 @@ fn starts_with_dots(words: &[&str]) -> bool {
 }
 
 /// Whether words say that something was left out: `[output truncated]`, `(20 more nodes)`, `--More--`.
-pub(super) fn says_omission(words: &[&str]) -> bool {
+pub(super) fn has_phrase_for_omitted_output(words: &[&str]) -> bool {
     const ANYWHERE: [&str; 12] = [
         " trunc",
         " omit",

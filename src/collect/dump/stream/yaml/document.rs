@@ -9,16 +9,16 @@ use crate::collect::dump::error::{At, DumpError};
 use crate::collect::dump::json::Documents;
 use crate::collect::dump::objects::ObjectCollector;
 use crate::collect::dump::stream::line_kind::Root;
-use crate::collect::dump::stream::lines::skip_white_space;
+use crate::collect::dump::stream::lines::skip_white_space_and_measure_indent;
 use crate::collect::dump::text_buffer::{Lines, Marks, TextBuffer};
 use crate::inventory::read_gap::CutClue;
 
-/// Reads the document that starts at the buffer's first byte, which is indented by `indent`. `has_object` is set
-/// if it seems to hold a Node or a Pod, which matters if it is broken.
-pub(in crate::collect::dump::stream) fn read(
+/// Reads the document that starts at the buffer's first byte, which is indented by `indent`.
+/// `seems_to_hold_node_or_pod` is set if it seems to hold a Node or a Pod, which matters if it is broken.
+pub(in crate::collect::dump::stream) fn collect_objects_from_document(
     buffer: &mut TextBuffer<'_>,
     objects: &mut ObjectCollector<'_>,
-    has_object: &mut bool,
+    seems_to_hold_node_or_pod: &mut bool,
     root: Root,
     indent: usize,
 ) -> Result<End, DumpError> {
@@ -28,8 +28,8 @@ pub(in crate::collect::dump::stream) fn read(
     };
     let file = Arc::clone(&start.file);
     let progress = Progress::new(objects.aliases);
-    let (marks, useful) = (Marks::default(), objects.useful_count());
-    let text = DocumentText::new(buffer, &progress, has_object, root, indent);
+    let (marks, useful) = (Marks::default(), objects.useful_object_count());
+    let text = DocumentText::new(buffer, &progress, seems_to_hold_node_or_pod, root, indent);
     let json = Json::new(text, &progress, marks.clone(), start);
     let read = read_json_documents(
         TextBuffer::new(Box::new(json), file, Lines::Converted(marks)),
@@ -45,14 +45,14 @@ pub(in crate::collect::dump::stream) fn read(
     }
     let at = buffer.place_at(0);
     match end {
-        End::Text if progress.members.get().show_cut_object() && objects.text_has_node_or_pod() => {
+        End::Text if progress.members.get().indicate_truncated_object() && objects.text_has_node_or_pod() => {
             return Err(DumpError::Syntax {
                 at,
                 expected: "the rest of an object without a kind".to_owned(),
                 found: "other text: it was cut, take the dump again".to_owned(),
             });
         }
-        End::Last | End::Unended if progress.members.get().show_cut_object() => {
+        End::Last | End::Unended if progress.members.get().indicate_truncated_object() => {
             let inside = "an object without a kind".to_owned();
             return Err(DumpError::Cut { at, inside });
         }
@@ -60,7 +60,7 @@ pub(in crate::collect::dump::stream) fn read(
         End::Unended if !progress.members.get().has_kind_after_items => {
             objects.add_cut_file_gap(CutClue::LastLineUnended, &At { column: 1, ..at });
         }
-        _ if objects.useful_count() > useful && objects.last_object_looks_cut() => {
+        _ if objects.useful_object_count() > useful && objects.last_object_looks_cut() => {
             objects.add_cut_file_gap(CutClue::LastObjectShort, &at);
         }
         _ => {}
@@ -73,7 +73,7 @@ fn read_json_documents(
     objects: &mut ObjectCollector<'_>,
 ) -> Result<(), DumpError> {
     let buffer = &mut buffer;
-    while skip_white_space(buffer)?.is_some() {
+    while skip_white_space_and_measure_indent(buffer)?.is_some() {
         Documents { buffer, objects }.read_document()?;
     }
     Ok(())

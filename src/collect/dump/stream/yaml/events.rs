@@ -88,7 +88,7 @@ impl<'b, 'r> Json<'b, 'r> {
     pub(super) fn new(text: DocumentText<'b, 'r>, progress: &'b Progress, marks: Marks, start: At) -> Self {
         let mut options = Options::default();
         options.set_emit_comments(false);
-        marks.add(0, start.line, start.column);
+        marks.record_source_position(0, start.line, start.column);
         Self {
             parser: Parser::new_from_iter_with_options(text, options),
             writer: Writer {
@@ -215,7 +215,7 @@ impl Writer<'_> {
             } => {
                 let is_text = !matches!(style, ScalarStyle::Plain { .. })
                     || tag.is_some_and(|tag| tag.core_suffix().is_none_or(|suffix| suffix == "str"));
-                let is_captured = self.begin_value(anchor_id, Some(&value))?;
+                let is_captured = self.begin_value_and_return_whether_captured(anchor_id, Some(&value))?;
                 self.write_scalar(&value, is_text);
                 self.end_value(is_captured);
             }
@@ -242,12 +242,13 @@ impl Writer<'_> {
         if self.open.len() == MAX_DEPTH {
             return self.syntax_error("lists and maps nested too deep");
         }
-        let is_captured = self.begin_value(anchor, None)?;
+        let is_captured = self.begin_value_and_return_whether_captured(anchor, None)?;
         let captures = self.captures.iter();
         if next == Next::Key && self.open.len() < MARKED_DEPTH && !captures.clone().any(|it| it.is_merged) {
             let written = self.json.len() + captures.map(|it| it.json.len()).sum::<usize>();
             let (line, column) = self.line_and_column();
-            self.marks.add(self.before + written as u64, line, column);
+            self.marks
+                .record_source_position(self.before + written as u64, line, column);
         }
         self.write_bytes(if next == Next::Key { b"{" } else { b"[" });
         self.open.push(Open {
@@ -312,7 +313,7 @@ impl Writer<'_> {
                 ),
             };
         }
-        let is_captured = self.begin_value(0, None)?;
+        let is_captured = self.begin_value_and_return_whether_captured(0, None)?;
         self.write_bytes(&json);
         self.end_value(is_captured);
         Ok(())
@@ -324,14 +325,16 @@ impl Writer<'_> {
     }
 
     fn write_bytes(&mut self, json: &[u8]) {
-        self.write(|out| out.extend_from_slice(json));
+        self.write_to_capture_or_output(|out| out.extend_from_slice(json));
     }
 
     fn write_string(&mut self, text: &str) {
-        self.write(|out| serde_json::to_writer(out, text).expect("a text is written to memory"));
+        self.write_to_capture_or_output(|out| {
+            serde_json::to_writer(out, text).expect("a text is written to memory");
+        });
     }
 
-    fn write(&mut self, write: impl FnOnce(&mut Vec<u8>)) {
+    fn write_to_capture_or_output(&mut self, write: impl FnOnce(&mut Vec<u8>)) {
         let Some(Capture { json, .. }) = self.captures.last_mut() else {
             return write(&mut self.json);
         };
@@ -394,7 +397,11 @@ impl Writer<'_> {
     }
 
     /// Writes what JSON requires before a value; returns whether the value is captured.
-    fn begin_value(&mut self, anchor: usize, scalar: Option<&str>) -> Result<bool, DumpError> {
+    fn begin_value_and_return_whether_captured(
+        &mut self,
+        anchor: usize,
+        scalar: Option<&str>,
+    ) -> Result<bool, DumpError> {
         let next = self.expected_next();
         match next {
             Some(Next::Item) => self.write_comma_if_needed(),
@@ -436,9 +443,9 @@ impl Writer<'_> {
         }
     }
 
-    fn write_scalar(&mut self, text: &str, is_text: bool) {
+    fn write_scalar(&mut self, text: &str, must_be_string: bool) {
         match text {
-            _ if is_text => self.write_string(text),
+            _ if must_be_string => self.write_string(text),
             "" | "~" | "null" | "Null" | "NULL" => self.write_bytes(b"null"),
             "true" | "True" | "TRUE" => self.write_bytes(b"true"),
             "false" | "False" | "FALSE" => self.write_bytes(b"false"),

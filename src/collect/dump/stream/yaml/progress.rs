@@ -37,7 +37,7 @@ pub(super) struct Members {
 impl Members {
     /// Whether the text ends before the object does. kubectl writes keys in alphabetical order, so a text that was cut
     /// early has no kind yet. The lists of support bundles have no kind at all, but metadata after their items.
-    pub(super) const fn show_cut_object(self) -> bool {
+    pub(super) const fn indicate_truncated_object(self) -> bool {
         !self.has_kind && self.is_open
     }
 }
@@ -56,10 +56,10 @@ pub(in crate::collect::dump::stream) enum End {
 }
 
 impl Progress {
-    /// The state at the start of a document; `aliases` is the size that its aliases may expand to.
-    pub(super) fn new(aliases: usize) -> Self {
+    /// The state at the start of a document; `alias_expansion_budget` is the size that its aliases may expand to.
+    pub(super) fn new(alias_expansion_budget: usize) -> Self {
         Self {
-            aliases: Cell::new(aliases),
+            aliases: Cell::new(alias_expansion_budget),
             failure: RefCell::default(),
             bytes: Cell::default(),
             members: Cell::default(),

@@ -14,8 +14,14 @@ use crate::collect::dump::text_buffer::{Lines, Marks, TextBuffer};
 fn read(text: &str) -> Result<(String, Marks), String> {
     let mut buffer = TextBuffer::new(Box::new(text.as_bytes()), "f".into(), Lines::Original);
     let (progress, marks) = (Progress::new(16 << 20), Marks::default());
-    let (start, mut has_object) = (buffer.place_at(0), false);
-    let text = DocumentText::new(&mut buffer, &progress, &mut has_object, Root::Other, 0);
+    let (start, mut seems_to_hold_node_or_pod) = (buffer.place_at(0), false);
+    let text = DocumentText::new(
+        &mut buffer,
+        &progress,
+        &mut seems_to_hold_node_or_pod,
+        Root::Other,
+        0,
+    );
     let mut json = Json::new(text, &progress, marks.clone(), start);
     let (mut all, mut some) = (Vec::new(), [0; 7]);
     loop {
@@ -63,9 +69,15 @@ fn plain_scalars_resolve_by_the_core_schema() {
 #[test]
 fn marks_tell_the_lines_of_objects() {
     let (json, marks) = read("items:\n- a: 1\n- b: 2\n").unwrap();
-    assert_eq!(marks.place(0), (1, 1));
-    assert_eq!(marks.place(json.find("{\"a").unwrap() as u64), (2, 3));
-    assert_eq!(marks.place(json.find("{\"b").unwrap() as u64), (3, 3));
+    assert_eq!(marks.line_and_column_at(0), (1, 1));
+    assert_eq!(
+        marks.line_and_column_at(json.find("{\"a").unwrap() as u64),
+        (2, 3)
+    );
+    assert_eq!(
+        marks.line_and_column_at(json.find("{\"b").unwrap() as u64),
+        (3, 3)
+    );
 }
 
 #[test]

@@ -25,7 +25,7 @@ pub(super) struct DocumentText<'b, 'r> {
     buffer: &'b mut TextBuffer<'r>,
     progress: &'b Progress,
     /// Whether the pieces so far seem to hold a Node or a Pod.
-    has_object: &'b mut bool,
+    seems_to_hold_node_or_pod: &'b mut bool,
     margin: Margin,
     /// The current piece; the parser has read it up to `at`.
     piece: String,
@@ -88,14 +88,14 @@ impl<'b, 'r> DocumentText<'b, 'r> {
     pub(super) fn new(
         buffer: &'b mut TextBuffer<'r>,
         progress: &'b Progress,
-        has_object: &'b mut bool,
+        seems_to_hold_node_or_pod: &'b mut bool,
         root: Root,
         indent: usize,
     ) -> Self {
         Self {
             buffer,
             progress,
-            has_object,
+            seems_to_hold_node_or_pod,
             margin: Margin {
                 root,
                 indent,
@@ -117,7 +117,8 @@ impl<'b, 'r> DocumentText<'b, 'r> {
                 self.record_failure(error);
             }
         }
-        *self.has_object = *self.has_object || clues::has_object(self.piece.as_bytes());
+        *self.seems_to_hold_node_or_pod =
+            *self.seems_to_hold_node_or_pod || clues::seems_to_hold_node_or_pod(self.piece.as_bytes());
         for mask in MASKS {
             if memchr::memmem::find(self.piece.as_bytes(), mask.as_bytes()).is_some() {
                 self.piece = self.piece.replace(mask, &mask.replacen(STARS, PLAIN_STARS, 1));
@@ -159,7 +160,7 @@ impl<'b, 'r> DocumentText<'b, 'r> {
             .count();
         let is_line_start = self.position == Position::LineStart;
         let is_at_margin = is_line_start && indent <= self.margin.indent;
-        if is_at_margin && let Some(end) = self.end_before_line(line, indent) {
+        if is_at_margin && let Some(end) = self.document_end_at_unindented_line(line, indent) {
             if end == End::Unended {
                 self.buffer.consume(line.len());
             }
@@ -201,7 +202,7 @@ impl<'b, 'r> DocumentText<'b, 'r> {
     }
 
     /// How the document ends at a line that is indented no more than the document; `None` if the line continues it.
-    fn end_before_line(&self, line: &[u8], indent: usize) -> Option<End> {
+    fn document_end_at_unindented_line(&self, line: &[u8], indent: usize) -> Option<End> {
         let text = line.trim_ascii();
         if text.is_empty() {
             return None;
