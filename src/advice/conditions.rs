@@ -91,8 +91,10 @@ mod tests {
         let word = regex_lite::Regex::new(r"\{(\w+):([^|}?]+)[|}]").unwrap();
         let mut used = 0;
         let folder = |name| std::fs::read_dir(format!("{}/src/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();
-        for file in folder("advice").chain(folder("platforms")) {
-            let text = std::fs::read_to_string(file.unwrap().path()).unwrap();
+        let files = folder("advice").chain(folder("platforms")).map(Result::unwrap);
+        // That file has no template, only the misspelt examples of its own test.
+        for file in files.filter(|file| file.file_name() != "words.rs") {
+            let text = std::fs::read_to_string(file.path()).unwrap();
             let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
             for (whole, [test, name]) in code
                 .flat_map(|line| word.captures_iter(line))
