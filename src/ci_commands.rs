@@ -7,12 +7,12 @@ use std::io::{self, Write};
 
 /// The escapes that an output format uses for the `#` or `:` that begins a command of a CI runner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Escapes {
+pub(crate) struct CiCommandEscapes {
     hash: &'static str,
     colon: &'static str,
 }
 
-impl Escapes {
+impl CiCommandEscapes {
     pub(crate) const SHOWN: Self = Self {
         hash: "\\u{23}",
         colon: "\\u{3a}",
@@ -39,11 +39,14 @@ const COMMANDS_AFTER_HASH: [&str; 3] = ["#[", "#vso[", "#teamcity["];
 
 /// Whether text contains a command of a CI runner.
 pub(crate) fn has_ci_runner_command(text: &str) -> bool {
-    matches!(escape_ci_runner_commands(text, Escapes::SHOWN), Cow::Owned(_))
+    matches!(
+        escape_ci_runner_commands(text, CiCommandEscapes::SHOWN),
+        Cow::Owned(_)
+    )
 }
 
 /// The text with the commands of CI runners escaped.
-pub(crate) fn escape_ci_runner_commands(text: &str, escapes: Escapes) -> Cow<'_, str> {
+pub(crate) fn escape_ci_runner_commands(text: &str, escapes: CiCommandEscapes) -> Cow<'_, str> {
     if !text.contains("##") && !text.contains("::") {
         return Cow::Borrowed(text);
     }
@@ -78,14 +81,14 @@ pub(crate) fn escape_ci_runner_commands(text: &str, escapes: Escapes) -> Cow<'_,
 }
 
 /// Writes text line by line and escapes the commands of CI runners.
-pub(crate) struct CommandFree<'a> {
+pub(crate) struct CiCommandEscapingWriter<'a> {
     out: &'a mut dyn Write,
-    escapes: Escapes,
+    escapes: CiCommandEscapes,
     line: Vec<u8>,
 }
 
-impl<'a> CommandFree<'a> {
-    pub(crate) fn new(out: &'a mut dyn Write, escapes: Escapes) -> Self {
+impl<'a> CiCommandEscapingWriter<'a> {
+    pub(crate) fn new(out: &'a mut dyn Write, escapes: CiCommandEscapes) -> Self {
         Self {
             out,
             escapes,
@@ -93,7 +96,7 @@ impl<'a> CommandFree<'a> {
         }
     }
 
-    /// Writes the rest of the last line.
+    /// Escapes and writes what is still buffered: a last line without a line break.
     pub(crate) fn finish(mut self) -> io::Result<()> {
         self.write_buffered_lines()
     }
@@ -111,7 +114,7 @@ impl<'a> CommandFree<'a> {
     }
 }
 
-impl Write for CommandFree<'_> {
+impl Write for CiCommandEscapingWriter<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let (lines, rest) = bytes.split_at(memchr::memrchr(b'\n', bytes).map_or(0, |end| end + 1));
         if !lines.is_empty() {
@@ -144,21 +147,21 @@ mod tests {
             ("::set-output name=x::y", "\\u{3a}:set-output name=x::y"),
             ("a\n \t::add-mask::b", "a\n \t\\u{3a}:add-mask::b"),
         ] {
-            assert_eq!(escape_ci_runner_commands(text, Escapes::SHOWN), free);
+            assert_eq!(escape_ci_runner_commands(text, CiCommandEscapes::SHOWN), free);
             assert!(
                 has_ci_runner_command(text) && !has_ci_runner_command(free),
                 "{text}"
             );
         }
         for text in ["", "# a", "## b", "a::b", "x [y]", ":x", "fe80::1"] {
-            assert_eq!(escape_ci_runner_commands(text, Escapes::SHOWN), text);
+            assert_eq!(escape_ci_runner_commands(text, CiCommandEscapes::SHOWN), text);
         }
     }
 
     #[test]
     fn a_command_in_pieces_is_found_too() {
         let mut bytes = Vec::new();
-        let mut out = CommandFree::new(&mut bytes, Escapes::MARKUP);
+        let mut out = CiCommandEscapingWriter::new(&mut bytes, CiCommandEscapes::MARKUP);
         for piece in ["a#", "#", "[b\n ", ":", ":c"] {
             out.write_all(piece.as_bytes()).unwrap();
         }

@@ -13,7 +13,9 @@ pub(crate) fn sort_distinct<T: Ord>(items: &mut Vec<T>) {
 }
 
 /// Groups the values by their keys. The groups are in the order in which the keys first occur.
-pub(crate) fn grouped<K: Hash + Eq + Clone, V>(items: impl Iterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
+pub(crate) fn group_by_key_in_first_seen_order<K: Hash + Eq + Clone, V>(
+    items: impl Iterator<Item = (K, V)>,
+) -> Vec<(K, Vec<V>)> {
     let mut places = HashMap::default();
     let mut groups: Vec<(K, Vec<V>)> = Vec::new();
     for (key, value) in items {

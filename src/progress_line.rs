@@ -7,7 +7,7 @@ use indicatif::ProgressBar;
 
 static LINE: Mutex<Option<ProgressBar>> = Mutex::new(None);
 
-pub(crate) fn show(text: String) {
+pub(crate) fn show_progress_line(text: String) {
     let _stderr = io::stderr().lock();
     let mut line = LINE.lock().unwrap_or_else(PoisonError::into_inner);
     let line = line.get_or_insert_with(ProgressBar::new_spinner);
@@ -15,7 +15,7 @@ pub(crate) fn show(text: String) {
     line.tick();
 }
 
-pub(crate) fn clear() {
+pub(crate) fn clear_progress_line() {
     let _stderr = io::stderr().lock();
     if let Some(line) = LINE.lock().unwrap_or_else(PoisonError::into_inner).take() {
         line.finish_and_clear();
@@ -28,7 +28,7 @@ pub(crate) struct Stderr;
 impl Write for Stderr {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let mut stderr = io::stderr().lock();
-        clear();
+        clear_progress_line();
         stderr.write_all(bytes).map(|()| bytes.len())
     }
 

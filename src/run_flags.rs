@@ -6,7 +6,8 @@ use std::path::Path;
 
 use crate::typed_words::shell_word;
 
-/// The greatest length of a flag's quoted value that a runbook prints. A longer one does not fit into a line.
+/// The greatest length of a flag's quoted value that a runbook prints. A longer one does not fit into a line, so a shell
+/// variable takes its place.
 const LONGEST_VALUE: usize = 160;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,71 +48,74 @@ pub enum Flag {
     RolloutFile,
 }
 
-/// A kind of printed command. Each takes the flags of the kinds above it, and more.
+/// A kind of command that a report or a runbook prints for the user to run. The kind decides which of the user's own
+/// flags the command repeats: each variant repeats all that the variant before it does, and more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Use {
+pub(crate) enum PrintedCommand {
     /// `kubectl config`, which only selects a file and a context.
     KubectlConfig,
     /// A command of `kubectl` other than `kubectl config`. It gets no `--request-timeout`, which would cut off a long
     /// drain.
     Kubectl,
-    /// A `kubectl skew wait` that must also see the excluded nodes.
+    /// A `kubectl skew wait` that must also see the excluded nodes, so it does not get `--exclude`.
     WaitForAnyNode,
     /// `kubectl skew wait`.
     Wait,
-    /// The preflight check. `--fail-on` could let it pass anything, and `--server-version` goes stale.
+    /// The `kubectl skew` check that a runbook runs before it upgrades. It gets neither `--fail-on`, which could let it
+    /// pass anything, nor `--server-version`, which goes stale.
     Preflight,
     /// The last check of a runbook, and the command that prints the runbook again. Both repeat all flags of the run.
-    SameQuestion,
+    RepeatedRun,
 }
 
 impl Flag {
-    /// The flag's name, and the first kind of command that takes it.
-    const fn name_and_first_command_kind(self) -> (&'static str, Use) {
+    /// The flag's name without dashes, and the first variant of [`PrintedCommand`] whose commands repeat the flag. All later
+    /// variants repeat it too.
+    const fn name_and_first_command_repeating_it(self) -> (&'static str, PrintedCommand) {
         match self {
-            Self::Kubeconfig => ("kubeconfig", Use::KubectlConfig),
-            Self::Context => ("context", Use::KubectlConfig),
-            Self::Cluster => ("cluster", Use::Kubectl),
-            Self::User => ("user", Use::Kubectl),
-            Self::Server => ("server", Use::Kubectl),
-            Self::Token => ("token", Use::Kubectl),
-            Self::As => ("as", Use::Kubectl),
-            Self::AsUid => ("as-uid", Use::Kubectl),
-            Self::AsGroup => ("as-group", Use::Kubectl),
-            Self::AsUserExtra => ("as-user-extra", Use::Kubectl),
-            Self::CertificateAuthority => ("certificate-authority", Use::Kubectl),
-            Self::ClientCertificate => ("client-certificate", Use::Kubectl),
-            Self::ClientKey => ("client-key", Use::Kubectl),
-            Self::TlsServerName => ("tls-server-name", Use::Kubectl),
-            Self::InsecureSkipTlsVerify => ("insecure-skip-tls-verify", Use::Kubectl),
-            Self::DisableCompression => ("disable-compression", Use::Kubectl),
-            Self::RequestTimeout => ("request-timeout", Use::WaitForAnyNode),
-            Self::Namespace => ("namespace", Use::WaitForAnyNode),
-            Self::PoolLabel => ("pool-label", Use::Wait),
-            Self::Exclude => ("exclude", Use::Wait),
-            Self::Policy => ("policy", Use::Preflight),
-            Self::PolicyFile => ("policy-file", Use::Preflight),
-            Self::Accept => ("accept", Use::Preflight),
-            Self::AllowIncomplete => ("allow-incomplete", Use::Preflight),
-            Self::ServerVersion => ("server-version", Use::SameQuestion),
-            Self::FailOn => ("fail-on", Use::SameQuestion),
-            Self::Rollback => ("rollback", Use::SameQuestion),
-            Self::FinishNodes => ("finish-nodes", Use::SameQuestion),
-            Self::Lockstep => ("lockstep", Use::SameQuestion),
-            Self::WholePools => ("whole-pools", Use::SameQuestion),
-            Self::KeepRollback => ("keep-rollback", Use::SameQuestion),
-            Self::NodeStep => ("node-step", Use::SameQuestion),
-            Self::Rollout => ("rollout", Use::SameQuestion),
-            Self::RolloutFile => ("rollout-file", Use::SameQuestion),
+            Self::Kubeconfig => ("kubeconfig", PrintedCommand::KubectlConfig),
+            Self::Context => ("context", PrintedCommand::KubectlConfig),
+            Self::Cluster => ("cluster", PrintedCommand::Kubectl),
+            Self::User => ("user", PrintedCommand::Kubectl),
+            Self::Server => ("server", PrintedCommand::Kubectl),
+            Self::Token => ("token", PrintedCommand::Kubectl),
+            Self::As => ("as", PrintedCommand::Kubectl),
+            Self::AsUid => ("as-uid", PrintedCommand::Kubectl),
+            Self::AsGroup => ("as-group", PrintedCommand::Kubectl),
+            Self::AsUserExtra => ("as-user-extra", PrintedCommand::Kubectl),
+            Self::CertificateAuthority => ("certificate-authority", PrintedCommand::Kubectl),
+            Self::ClientCertificate => ("client-certificate", PrintedCommand::Kubectl),
+            Self::ClientKey => ("client-key", PrintedCommand::Kubectl),
+            Self::TlsServerName => ("tls-server-name", PrintedCommand::Kubectl),
+            Self::InsecureSkipTlsVerify => ("insecure-skip-tls-verify", PrintedCommand::Kubectl),
+            Self::DisableCompression => ("disable-compression", PrintedCommand::Kubectl),
+            Self::RequestTimeout => ("request-timeout", PrintedCommand::WaitForAnyNode),
+            Self::Namespace => ("namespace", PrintedCommand::WaitForAnyNode),
+            Self::PoolLabel => ("pool-label", PrintedCommand::Wait),
+            Self::Exclude => ("exclude", PrintedCommand::Wait),
+            Self::Policy => ("policy", PrintedCommand::Preflight),
+            Self::PolicyFile => ("policy-file", PrintedCommand::Preflight),
+            Self::Accept => ("accept", PrintedCommand::Preflight),
+            Self::AllowIncomplete => ("allow-incomplete", PrintedCommand::Preflight),
+            Self::ServerVersion => ("server-version", PrintedCommand::RepeatedRun),
+            Self::FailOn => ("fail-on", PrintedCommand::RepeatedRun),
+            Self::Rollback => ("rollback", PrintedCommand::RepeatedRun),
+            Self::FinishNodes => ("finish-nodes", PrintedCommand::RepeatedRun),
+            Self::Lockstep => ("lockstep", PrintedCommand::RepeatedRun),
+            Self::WholePools => ("whole-pools", PrintedCommand::RepeatedRun),
+            Self::KeepRollback => ("keep-rollback", PrintedCommand::RepeatedRun),
+            Self::NodeStep => ("node-step", PrintedCommand::RepeatedRun),
+            Self::Rollout => ("rollout", PrintedCommand::RepeatedRun),
+            Self::RolloutFile => ("rollout-file", PrintedCommand::RepeatedRun),
         }
     }
 
     const fn name(self) -> &'static str {
-        self.name_and_first_command_kind().0
+        self.name_and_first_command_repeating_it().0
     }
 
-    /// The shell variable that takes the place of a value which a runbook cannot print.
-    fn variable_name(self) -> String {
+    /// The name of the shell variable that a runbook uses for this flag if it cannot print the value.
+    fn shell_variable_name(self) -> String {
         match self {
             Self::Context => "CONTEXT".to_owned(),
             Self::Accept => "WAIVER_FILE".to_owned(),
@@ -123,28 +127,31 @@ impl Flag {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Value {
+enum FlagValue {
     Switch(bool),
     Text(String),
-    /// A value that a runbook cannot print, so that its reader sets a shell variable instead.
-    Asked {
-        variable: AskedVariable,
-        /// The value that a hint outside a runbook shows instead of the variable. `None` leaves the flag out of the hint.
+    /// A value that a runbook cannot print, such as a secret. The runbook asks its reader to set a shell variable
+    /// instead.
+    Variable {
+        variable: RunbookVariable,
+        /// The value to print in a command outside a runbook, where the variable is not set. `None` leaves the flag out
+        /// there.
         in_hints: Option<String>,
     },
 }
 
 /// A shell variable that the reader of a runbook sets.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct AskedVariable {
+pub(crate) struct RunbookVariable {
     pub(crate) name: String,
     /// A description of the value that the variable needs, in Markdown.
     pub(crate) meaning: String,
 }
 
-/// Flags with their values, in the order in which they are printed. They hold no secret.
+/// The command-line flags of this run, which the printed commands repeat, in the order in which they are printed. They
+/// hold no secret.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct RunFlags(Vec<(Flag, Value)>);
+pub struct RunFlags(Vec<(Flag, FlagValue)>);
 
 impl RunFlags {
     /// Adds the flag once for each of these values. An empty value is left out, because kubectl ignores it.
@@ -155,52 +162,69 @@ impl RunFlags {
                     "the value of `--{}`, which does not fit into a command",
                     flag.name()
                 );
-                self.add_as_variable(flag, meaning, Some(text));
+                self.add_as_shell_variable(flag, meaning, Some(text));
             } else if !text.is_empty() {
-                self.0.push((flag, Value::Text(text)));
+                self.0.push((flag, FlagValue::Text(text)));
             }
         }
     }
 
-    /// Adds a flag that is on or off, unless `value` is `None`.
-    pub(crate) fn add_switch(&mut self, flag: Flag, value: Option<bool>) {
-        self.0.extend(value.map(|is_on| (flag, Value::Switch(is_on))));
+    /// Adds a boolean flag with its value; does nothing for `None`.
+    pub(crate) fn add_boolean_flag_if_given(&mut self, flag: Flag, value: Option<bool>) {
+        self.0.extend(value.map(|is_on| (flag, FlagValue::Switch(is_on))));
     }
 
-    /// Adds a flag that names a file. What came from a pipe cannot be read again, so a variable takes its place.
+    /// Adds a flag that names a file. A pipe (`is_pipe`) cannot be read again, so a runbook uses a shell variable in
+    /// place of its path.
     pub(crate) fn add_file(&mut self, flag: Flag, path: &Path, is_pipe: bool) {
         let text = path.to_string_lossy().into_owned();
         if is_pipe {
             let meaning = format!("a file with what `--{}` has read from a pipe", flag.name());
-            self.add_as_variable(flag, meaning, Some(text));
+            self.add_as_shell_variable(flag, meaning, Some(text));
         } else {
             self.add(flag, [text]);
         }
     }
 
-    /// Adds a flag whose value is, or contains, a secret. `public_part` is the value without that secret.
-    pub(crate) fn add_secret(&mut self, flag: Flag, public_part: Option<String>) {
+    /// Adds a flag whose value is, or contains, a secret, so that a runbook uses a shell variable for it. Other printed
+    /// commands show `value_without_secret`, or leave the flag out if that is `None`.
+    pub(crate) fn add_secret(&mut self, flag: Flag, value_without_secret: Option<String>) {
         let meaning = format!("the value of `--{}`, which is secret", flag.name());
-        self.add_as_variable(flag, meaning, public_part);
+        self.add_as_shell_variable(flag, meaning, value_without_secret);
     }
 
-    /// Adds `--context` for a cluster whose context is not known.
-    pub(crate) fn add_context_as_variable(&mut self) {
-        self.add_as_variable(
+    /// Adds `--context` with a shell variable as its value, for a cluster whose kubeconfig context is not known.
+    pub(crate) fn add_context_as_shell_variable(&mut self) {
+        self.add_as_shell_variable(
             Flag::Context,
             "this cluster's kubeconfig context".to_owned(),
             None,
         );
     }
 
-    fn add_as_variable(&mut self, flag: Flag, meaning: String, in_hints: Option<String>) {
-        let is_asked = |(own, value): &&(Flag, Value)| *own == flag && matches!(value, Value::Asked { .. });
+    fn add_as_shell_variable(
+        &mut self,
+        flag: Flag,
+        variable_description: String,
+        value_outside_runbook: Option<String>,
+    ) {
+        let is_asked =
+            |(own, value): &&(Flag, FlagValue)| *own == flag && matches!(value, FlagValue::Variable { .. });
         let name = match self.0.iter().filter(is_asked).count() {
-            0 => flag.variable_name(),
-            earlier => format!("{}_{}", flag.variable_name(), earlier + 1),
+            0 => flag.shell_variable_name(),
+            earlier => format!("{}_{}", flag.shell_variable_name(), earlier + 1),
         };
-        let variable = AskedVariable { name, meaning };
-        self.0.push((flag, Value::Asked { variable, in_hints }));
+        let variable = RunbookVariable {
+            name,
+            meaning: variable_description,
+        };
+        self.0.push((
+            flag,
+            FlagValue::Variable {
+                variable,
+                in_hints: value_outside_runbook,
+            },
+        ));
     }
 
     pub(crate) fn append(&mut self, others: &Self) {
@@ -211,57 +235,67 @@ impl RunFlags {
         self.0.iter().any(|(own, _)| *own == flag)
     }
 
-    /// The flags that this kind of command does not take.
-    pub(crate) fn not_taken_by(&self, command: Use) -> Self {
+    /// The flags of this run that a printed command of this kind does not repeat.
+    pub(crate) fn flags_not_passed_to(&self, command: PrintedCommand) -> Self {
         let others = self
             .0
             .iter()
-            .filter(|(flag, _)| flag.name_and_first_command_kind().1 > command);
+            .filter(|(flag, _)| flag.name_and_first_command_repeating_it().1 > command);
         Self(others.cloned().collect())
     }
 
-    fn taken_by(&self, command: Use) -> impl Iterator<Item = &(Flag, Value)> {
-        (self.0.iter()).filter(move |(flag, _)| flag.name_and_first_command_kind().1 <= command)
+    fn flags_passed_to(&self, command: PrintedCommand) -> impl Iterator<Item = &(Flag, FlagValue)> {
+        (self.0.iter()).filter(move |(flag, _)| flag.name_and_first_command_repeating_it().1 <= command)
     }
 
-    /// The variables that this kind of command needs in a runbook.
-    pub(crate) fn variables(&self, command: Use) -> impl Iterator<Item = &AskedVariable> {
-        self.taken_by(command).filter_map(|(_, value)| match value {
-            Value::Asked { variable, .. } => Some(variable),
-            Value::Switch(_) | Value::Text(_) => None,
+    /// The shell variables that the reader of a runbook must set for the flags of this kind of command.
+    pub(crate) fn shell_variables_needed_by(
+        &self,
+        command: PrintedCommand,
+    ) -> impl Iterator<Item = &RunbookVariable> {
+        self.flags_passed_to(command)
+            .filter_map(|(_, value)| match value {
+                FlagValue::Variable { variable, .. } => Some(variable),
+                FlagValue::Switch(_) | FlagValue::Text(_) => None,
+            })
+    }
+
+    /// The flags to append to this kind of command in a runbook, quoted for a shell, each after a space. A value that
+    /// cannot be printed is a shell variable.
+    pub(crate) fn shell_text_with_variables(&self, command: PrintedCommand) -> impl fmt::Display {
+        fmt::from_fn(move |out| {
+            self.flags_passed_to(command)
+                .try_for_each(|(flag, value)| match value {
+                    FlagValue::Switch(is_on) => write_boolean_flag(out, *flag, *is_on),
+                    FlagValue::Text(text) => write_flag_with_quoted_value(out, *flag, text),
+                    FlagValue::Variable { variable, .. } => {
+                        write!(out, " --{} \"${}\"", flag.name(), variable.name)
+                    }
+                })
         })
     }
 
-    /// The flags of this kind of command in a runbook, quoted for a shell, each after a blank.
-    pub(crate) fn shell_text_for_runbook(&self, command: Use) -> impl fmt::Display {
+    /// The flags to append to this kind of command outside a runbook, where no shell variable is set. They are quoted for
+    /// a shell, each after a space.
+    pub(crate) fn shell_text_without_variables(&self, command: PrintedCommand) -> impl fmt::Display {
         fmt::from_fn(move |out| {
-            self.taken_by(command).try_for_each(|(flag, value)| match value {
-                Value::Switch(is_on) => write_switch(out, *flag, *is_on),
-                Value::Text(text) => write_text(out, *flag, text),
-                Value::Asked { variable, .. } => write!(out, " --{} \"${}\"", flag.name(), variable.name),
-            })
-        })
-    }
-
-    /// The flags of this kind of command in a hint, where no variable is set: quoted for a shell, each after a blank.
-    pub(crate) fn shell_text_for_hint(&self, command: Use) -> impl fmt::Display {
-        fmt::from_fn(move |out| {
-            self.taken_by(command).try_for_each(|(flag, value)| match value {
-                Value::Switch(is_on) => write_switch(out, *flag, *is_on),
-                Value::Text(text) => write_text(out, *flag, text),
-                Value::Asked { in_hints, .. } => {
-                    in_hints.iter().try_for_each(|it| write_text(out, *flag, it))
-                }
-            })
+            self.flags_passed_to(command)
+                .try_for_each(|(flag, value)| match value {
+                    FlagValue::Switch(is_on) => write_boolean_flag(out, *flag, *is_on),
+                    FlagValue::Text(text) => write_flag_with_quoted_value(out, *flag, text),
+                    FlagValue::Variable { in_hints, .. } => in_hints
+                        .iter()
+                        .try_for_each(|it| write_flag_with_quoted_value(out, *flag, it)),
+                })
         })
     }
 }
 
-fn write_switch(out: &mut fmt::Formatter<'_>, flag: Flag, is_on: bool) -> fmt::Result {
+fn write_boolean_flag(out: &mut fmt::Formatter<'_>, flag: Flag, is_on: bool) -> fmt::Result {
     write!(out, " --{}{}", flag.name(), if is_on { "" } else { "=false" })
 }
 
-fn write_text(out: &mut fmt::Formatter<'_>, flag: Flag, text: &str) -> fmt::Result {
+fn write_flag_with_quoted_value(out: &mut fmt::Formatter<'_>, flag: Flag, text: &str) -> fmt::Result {
     // The contexts of kubeadm and Talos have an `@`, which needs no quotes.
     let without_at = text.replace('@', "-");
     if shell_word(&without_at) == without_at {
@@ -282,19 +316,19 @@ mod tests {
         flags.add(Flag::Accept, ["my waivers.yaml"]);
         flags.add(Flag::Exclude, ["pool/db"]);
         flags.add(Flag::RequestTimeout, ["2m"]);
-        flags.add_switch(Flag::InsecureSkipTlsVerify, Some(false));
+        flags.add_boolean_flag_if_given(Flag::InsecureSkipTlsVerify, Some(false));
         flags.add(Flag::Context, ["admin@prod", ""]);
         let mut expected = String::new();
         for (command, more) in [
-            (Use::KubectlConfig, " --context admin@prod"),
-            (Use::Kubectl, " --insecure-skip-tls-verify=false"),
-            (Use::WaitForAnyNode, " --request-timeout 2m"),
-            (Use::Wait, " --exclude pool/db"),
-            (Use::Preflight, " --accept 'my waivers.yaml'"),
-            (Use::SameQuestion, " --fail-on never"),
+            (PrintedCommand::KubectlConfig, " --context admin@prod"),
+            (PrintedCommand::Kubectl, " --insecure-skip-tls-verify=false"),
+            (PrintedCommand::WaitForAnyNode, " --request-timeout 2m"),
+            (PrintedCommand::Wait, " --exclude pool/db"),
+            (PrintedCommand::Preflight, " --accept 'my waivers.yaml'"),
+            (PrintedCommand::RepeatedRun, " --fail-on never"),
         ] {
             expected.insert_str(0, more);
-            assert_eq!(flags.shell_text_for_runbook(command).to_string(), expected);
+            assert_eq!(flags.shell_text_with_variables(command).to_string(), expected);
         }
     }
 
@@ -306,12 +340,19 @@ mod tests {
         flags.add_file(Flag::Accept, Path::new("-"), true);
         flags.add_file(Flag::Accept, Path::new("/dev/fd/63"), true);
         assert_eq!(
-            flags.shell_text_for_runbook(Use::Preflight).to_string(),
+            flags
+                .shell_text_with_variables(PrintedCommand::Preflight)
+                .to_string(),
             r#" --token "$KUBE_TOKEN" --as "$KUBE_AS" --accept "$WAIVER_FILE" --accept "$WAIVER_FILE_2""#
         );
-        assert_eq!(flags.variables(Use::Kubectl).count(), 2);
         assert_eq!(
-            flags.shell_text_for_hint(Use::Kubectl).to_string(),
+            flags.shell_variables_needed_by(PrintedCommand::Kubectl).count(),
+            2
+        );
+        assert_eq!(
+            flags
+                .shell_text_without_variables(PrintedCommand::Kubectl)
+                .to_string(),
             " --as 'a\nb'"
         );
     }

@@ -33,7 +33,8 @@ fn is_noncharacter(c: char) -> bool {
     u32::from(c) & 0xfffe == 0xfffe || matches!(c, '\u{fdd0}'..='\u{fdef}')
 }
 
-/// Replaces every unsafe character by an escape: `\n`, `\t`, `\r` or `\u{1b}`.
+/// Replaces each control character or invisible character ([`is_hostile`]) by an escape such as `\n`, `\t`, `\r` or
+/// `\u{1b}`.
 pub fn visible(text: &str) -> Cow<'_, str> {
     escape_chars_where(text, is_hostile, |c, out| match c {
         '\n' => out.push_str("\\n"),
@@ -72,8 +73,9 @@ pub(crate) fn truncated(text: &str, max_length: usize) -> Cow<'_, str> {
     }
 }
 
-/// The text on one line of limited length, for a message.
-pub(crate) fn excerpt(text: &str) -> String {
+/// The start of a text, to quote in a message: at most [`EXCERPT`] characters, with line breaks and other control
+/// characters escaped.
+pub(crate) fn short_escaped_excerpt(text: &str) -> String {
     visible(&truncated(text.trim(), EXCERPT)).into_owned()
 }
 
@@ -105,8 +107,11 @@ mod tests {
 
     #[test]
     fn an_excerpt_is_one_short_line() {
-        assert_eq!(excerpt(" a\n\u{1b}[2J\"b\" "), "a\\n\\u{1b}[2J\"b\"");
-        let long = excerpt(&"x".repeat(1_000));
+        assert_eq!(
+            short_escaped_excerpt(" a\n\u{1b}[2J\"b\" "),
+            "a\\n\\u{1b}[2J\"b\""
+        );
+        let long = short_escaped_excerpt(&"x".repeat(1_000));
         assert_eq!((long.chars().count(), long.ends_with('…')), (301, true));
     }
 }

@@ -5,9 +5,12 @@
 const MIN_SIMILARITY: f64 = 0.75;
 
 /// The known word that is most similar to `typed`, ignoring case; `None` if none is similar enough.
-pub(crate) fn nearest<'a>(typed: &str, words: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub(crate) fn most_similar_word<'a>(
+    typed: &str,
+    known_words: impl IntoIterator<Item = &'a str>,
+) -> Option<&'a str> {
     let typed = typed.to_lowercase();
-    words
+    known_words
         .into_iter()
         .map(|word| (strsim::jaro_winkler(&typed, &word.to_lowercase()), word))
         .filter(|(likeness, _)| *likeness >= MIN_SIMILARITY)
@@ -15,18 +18,18 @@ pub(crate) fn nearest<'a>(typed: &str, words: impl IntoIterator<Item = &'a str>)
         .map(|(_, word)| word)
 }
 
-/// The known word of which `typed` is a misspelling or the beginning. It is stricter than [`nearest`]: among a few
+/// The known word of which `typed` is a misspelling or the beginning. It is stricter than [`most_similar_word`]: among a few
 /// short words, something is always similar.
 pub(crate) fn correction_for_typo<'a>(
     typed: &str,
-    words: impl IntoIterator<Item = &'a str>,
+    known_words: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
     let typed = typed.to_lowercase();
     let most = (typed.len() / 4).max(1);
     let is_close = |word: &&str| {
         (typed.len() > 2 && word.starts_with(&typed)) || strsim::damerau_levenshtein(&typed, word) <= most
     };
-    nearest(&typed, words.into_iter().filter(is_close))
+    most_similar_word(&typed, known_words.into_iter().filter(is_close))
 }
 
 /// Quotes `text` as one word for a POSIX shell. Names in Kubernetes never contain NUL, which a command could not contain
@@ -36,7 +39,7 @@ pub(crate) fn shell_word(text: &str) -> String {
 }
 
 /// Parses a duration such as 1m30s, of at most a year, so that it can be added to any time.
-pub(crate) fn duration(text: &str) -> Result<std::time::Duration, String> {
+pub(crate) fn parse_duration_up_to_a_year(text: &str) -> Result<std::time::Duration, String> {
     let parsed = text.parse::<jiff::SignedDuration>().ok();
     parsed
         .filter(|duration| duration.as_hours() <= 366 * 24)
@@ -65,7 +68,7 @@ mod tests {
             ("banana", ["json", "yaml", "html"], None),
             ("", ["json", "yaml", "html"], None),
         ] {
-            assert_eq!(nearest(typed, words), meant, "{typed}");
+            assert_eq!(most_similar_word(typed, words), meant, "{typed}");
         }
     }
 

@@ -5,15 +5,17 @@ use serde_saphyr::granit_parser::ErrorKind;
 use serde_saphyr::options::DuplicateKeyPolicy;
 use serde_saphyr::{Error, ExternalMessageSource, Options};
 
-/// The most keys and values in a file. A context with its cluster and a credential plugin has about fifty.
+/// The most keys and values in a YAML file. For scale: a kubeconfig context with its cluster and a credential plugin has
+/// about fifty.
 const MAX_VALUES: usize = 2_500_000;
-/// The most events of the parser that all aliases expand to, and that all anchors hold. A list or a map is two events.
+/// The limit on what all YAML aliases expand to, and on what all anchors hold, in parser events. A list or a map is two
+/// events, its start and its end.
 const EXPANDED_EVENTS: usize = 1_000_000;
 const EXPANDED_MIB: usize = 64;
 const LEVELS: usize = 64;
 
 /// The parser's options. An anchor may be used any number of times; the limit is on the size that the aliases expand to.
-pub(crate) fn options(duplicate_keys: DuplicateKeyPolicy) -> Options {
+pub(crate) fn parser_options_with_limits(duplicate_keys: DuplicateKeyPolicy) -> Options {
     serde_saphyr::options! {
         duplicate_keys: duplicate_keys,
         // The parser limits the comments that it keeps, and none is needed.
@@ -64,7 +66,7 @@ pub enum Limit {
 
 impl Limit {
     /// The limit at which the parser stopped, or `None` if the error has another cause.
-    pub(crate) fn of(error: &Error) -> Option<Self> {
+    pub(crate) fn from_parser_error(error: &Error) -> Option<Self> {
         match error.original_error() {
             Error::Budget { breach, .. } => match breach {
                 BudgetBreach::Depth { .. } => Some(Self::Nesting),
@@ -98,9 +100,11 @@ mod tests {
     use super::*;
 
     fn read(text: &str) -> Result<(), Option<Limit>> {
-        let read =
-            serde_saphyr::from_str_with_options::<IgnoredAny>(text, options(DuplicateKeyPolicy::Error));
-        read.map(drop).map_err(|error| Limit::of(&error))
+        let read = serde_saphyr::from_str_with_options::<IgnoredAny>(
+            text,
+            parser_options_with_limits(DuplicateKeyPolicy::Error),
+        );
+        read.map(drop).map_err(|error| Limit::from_parser_error(&error))
     }
 
     #[test]

@@ -6,56 +6,70 @@ use super::model::Variable;
 use super::shell;
 use crate::inventory::Inventory;
 use crate::inventory::labels::CLUSTER_NAME;
-use crate::run_flags::{Flag, RunFlags, Use};
+use crate::run_flags::{Flag, PrintedCommand, RunFlags};
 
 /// How the commands of a runbook reach the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Access {
+pub(crate) struct ClusterAccess {
     /// The context of a live cluster.
     context: Option<String>,
     /// The name of the context's cluster in the kubeconfig.
     pub(crate) cluster_entry: Option<String>,
-    /// The flags that the commands repeat: first those of the user's question, and then those of the connection.
+    /// The flags that the runbook's commands repeat: first those that decide what is checked, and then those of the
+    /// connection.
     pub(crate) flags: RunFlags,
 }
 
-impl Access {
-    /// Combines the flags. The commands name the context of a live cluster even if it was the current one, because that can
-    /// change. They ask for one if nothing names the cluster, as for a dump or a pod's own cluster.
-    pub(crate) fn new(question_flags: RunFlags, connection: &RunFlags, context: Option<String>) -> Self {
+impl ClusterAccess {
+    /// Combines the flags that the runbook's commands repeat. The commands name the context of a live cluster even if it was
+    /// the current one, because that can change. They ask for one if nothing names the cluster, as for a dump or a pod's own
+    /// cluster.
+    pub(crate) fn new(
+        check_flags: RunFlags,
+        connection_flags: &RunFlags,
+        live_kube_context: Option<String>,
+    ) -> Self {
         let mut access = Self {
-            context,
+            context: live_kube_context,
             cluster_entry: None,
-            flags: question_flags,
+            flags: check_flags,
         };
-        access.flags.append(connection);
+        access.flags.append(connection_flags);
         match &access.context {
             _ if access.flags.has(Flag::Context) => {}
             Some(context) => access.flags.add(Flag::Context, [context]),
             None if access.has_cluster_flag() => {}
-            None => access.flags.add_context_as_variable(),
+            None => access.flags.add_context_as_shell_variable(),
         }
         access
     }
 
     /// The flags that make `kubectl` reach the cluster, quoted for a shell, each after a blank.
-    pub(crate) fn kubectl_flags(&self) -> String {
-        self.flags.shell_text_for_runbook(Use::Kubectl).to_string()
+    pub(crate) fn kubectl_connection_flags(&self) -> String {
+        self.flags
+            .shell_text_with_variables(PrintedCommand::Kubectl)
+            .to_string()
     }
 
     /// The variables that the operator must set for the flags of this kind of command.
-    pub(crate) fn variables(&self, command: Use) -> impl Iterator<Item = Variable> {
-        self.flags.variables(command).map(|asked| Variable {
-            name: asked.name.clone(),
-            meaning: asked.meaning.clone(),
-            unsafe_name: None,
-        })
+    pub(crate) fn variables_in_flags_of(&self, command: PrintedCommand) -> impl Iterator<Item = Variable> {
+        self.flags
+            .shell_variables_needed_by(command)
+            .map(|asked| Variable {
+                name: asked.name.clone(),
+                meaning: asked.meaning.clone(),
+                unsafe_name: None,
+            })
     }
 
-    /// A command of `kubectl` as a block, which stops if a variable of its flags is not set.
-    pub(crate) fn block(&self, command: &str) -> String {
-        let is_variable = |name: &str| self.flags.variables(Use::Kubectl).any(|it| it.name == name);
-        shell::guarded_block(&[shell::wrapped(command, 0)], is_variable)
+    /// This `kubectl` command as shell text for the runbook, which stops if a variable in its flags is not set.
+    pub(crate) fn guarded_kubectl_command(&self, command: &str) -> String {
+        let is_variable = |name: &str| {
+            self.flags
+                .shell_variables_needed_by(PrintedCommand::Kubectl)
+                .any(|it| it.name == name)
+        };
+        shell::join_with_unset_variable_guard(&[shell::wrap_long_command(command, 0)], is_variable)
     }
 
     /// Whether `--cluster` or `--server` names the cluster. The context may then belong to another cluster.
@@ -65,11 +79,11 @@ impl Access {
 
     /// The provider's names for the cluster: from the kubeconfig, or from eksctl's label. People rename contexts, so the
     /// cluster entry comes first.
-    pub(super) fn provider_names_for_cluster(&self, inventory: &Inventory) -> BTreeMap<&'static str, String> {
+    pub(super) fn cloud_cluster_identifiers(&self, inventory: &Inventory) -> BTreeMap<&'static str, String> {
         let entries = self.cluster_entry.iter().chain(&self.context);
         let mut entries = entries.filter(|_| !self.has_cluster_flag());
         let words = entries
-            .find_map(|entry| provider_names_in(entry))
+            .find_map(|entry| parse_cloud_cluster_identifiers(entry))
             .unwrap_or_else(|| {
                 let named = inventory.nodes.iter().find_map(|node| node.label(CLUSTER_NAME));
                 named.map(|name| ("cluster", name)).into_iter().collect()
@@ -83,8 +97,9 @@ impl Access {
     }
 }
 
-/// The parts of a name that eksctl, `aws` or `gcloud` has written into a kubeconfig.
-fn provider_names_in(kubeconfig_entry: &str) -> Option<Vec<(&'static str, &str)>> {
+/// The cluster's name and its region, or its project and location, each under the name of its placeholder. They are read
+/// from a name that eksctl, `aws` or `gcloud` has written into a kubeconfig.
+fn parse_cloud_cluster_identifiers(kubeconfig_entry: &str) -> Option<Vec<(&'static str, &str)>> {
     if let Some(name) = kubeconfig_entry.strip_suffix(".eksctl.io") {
         // A context begins with `USER@`.
         let (cluster, region) = name.rsplit('@').next()?.split_once('.')?;

@@ -1,48 +1,54 @@
 //! The nodes that one command replaces. That decides who else moves with a node, what its wait selects, and what the task
 //! says of the others.
 
-use super::cluster::Cluster;
-use crate::platforms::{Follows, Group, Reach, Row, general};
+use super::cluster::SimulatedCluster;
+use crate::platforms::{FollowsControlPlane, TaskScope, TaskTemplate, UpgradeGroup, general};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum NodeBatch {
-    /// A group that the upgrader names, such as a node group.
+    /// All nodes of one named group that their upgrade tool replaces together, such as an EKS node group.
     Group,
     /// The nodes with one of these role labels, in any group. A new node keeps its role, and may get another pool.
     Role(&'static [&'static str]),
-    /// All nodes that have the same upgrader.
+    /// All nodes that the same tool upgrades.
     AllNodes,
     /// Only the nodes that the task names.
     Hosts,
 }
 
 impl NodeBatch {
-    /// What the upgrader of this node usually replaces together.
-    pub(super) fn of(cluster: &Cluster<'_>, node: usize) -> Self {
+    /// Which nodes are usually replaced together with this node, by the tool that upgrades it.
+    pub(super) fn usual_for_node(cluster: &SimulatedCluster<'_>, node: usize) -> Self {
         match cluster.upgrader(node).group {
-            Group::Role(keys) => Self::Role(keys),
-            _ if cluster.group_name(node).is_some() => Self::Group,
+            UpgradeGroup::Role(keys) => Self::Role(keys),
+            _ if cluster.upgrade_group_name(node).is_some() => Self::Group,
             _ => Self::Hosts,
         }
     }
 
-    /// What the command of this row replaces together with this node.
-    pub(super) fn of_row(cluster: &Cluster<'_>, row: &Row, node: usize) -> Self {
-        match row.reach {
-            Reach::AllNodes => Self::AllNodes,
-            _ => Self::of(cluster, node),
+    /// Which nodes the template's command replaces together with this node.
+    pub(super) fn for_template_and_node(
+        cluster: &SimulatedCluster<'_>,
+        template: &TaskTemplate,
+        node: usize,
+    ) -> Self {
+        match template.reach {
+            TaskScope::AllNodes => Self::AllNodes,
+            _ => Self::usual_for_node(cluster, node),
         }
     }
 
-    /// The nodes that the command for this node replaces, excluded nodes too. Empty for [`Self::Hosts`].
-    pub(super) fn members(self, cluster: &Cluster<'_>, node: usize) -> Vec<usize> {
-        let all = cluster.real_nodes();
+    /// The nodes that are replaced by the same command as this node, also those that `--exclude` hides. Empty for
+    /// [`Self::Hosts`].
+    pub(super) fn nodes_replaced_with(self, cluster: &SimulatedCluster<'_>, node: usize) -> Vec<usize> {
+        let all = cluster.non_virtual_nodes();
         match self {
-            Self::Group => cluster.nodes_in_group_of(node).to_vec(),
+            Self::Group => cluster.nodes_in_upgrade_group_of(node).to_vec(),
             // kOps takes the nodes of Karpenter to be up to date.
             Self::Role(_) => all
                 .filter(|&it| {
-                    self.wait_label(cluster, it).is_some() && cluster.upgrader(it).follows == Follows::Never
+                    self.label_that_selects_batch(cluster, it).is_some()
+                        && cluster.upgrader(it).follows == FollowsControlPlane::Never
                 })
                 .collect(),
             Self::AllNodes => all
@@ -52,10 +58,11 @@ impl NodeBatch {
         }
     }
 
-    /// The label of this node by which a wait finds the members, also after they are replaced.
-    pub(super) fn wait_label<'a>(
+    /// The key and value of this node's label by which `kubectl skew wait` finds all nodes of the batch, also after they
+    /// are replaced.
+    pub(super) fn label_that_selects_batch<'a>(
         self,
-        cluster: &Cluster<'a>,
+        cluster: &SimulatedCluster<'a>,
         node: usize,
     ) -> Option<(&'static str, &'a str)> {
         let own = cluster.node(node);
@@ -69,14 +76,14 @@ impl NodeBatch {
         }
     }
 
-    /// The note for members of an older version that the plan does not ask for. Only a group needs one: the row for a role
-    /// or for all nodes says so itself.
-    pub(super) fn note_for_older_members(self) -> Option<&'static str> {
+    /// The note that the command also replaces older nodes of the batch that the step does not list. Only a group needs
+    /// one: the template for a role or for all nodes says so itself.
+    pub(super) fn note_that_older_nodes_are_replaced(self) -> Option<&'static str> {
         (self == Self::Group).then_some(general::WHOLE_GROUP)
     }
 
-    /// The note for the members that need no upgrade.
-    pub(super) fn note_for_current_members(self) -> &'static str {
+    /// The note that the command may also replace the nodes of the batch that need no upgrade.
+    pub(super) fn note_that_current_nodes_may_be_replaced(self) -> &'static str {
         match self {
             Self::Role(_) => general::REST_OF_ROLE_MAY_MOVE,
             _ => general::REST_MAY_MOVE,

@@ -3,38 +3,40 @@
 
 use std::collections::BTreeSet;
 
-use super::cluster::Cluster;
+use super::cluster::SimulatedCluster;
 use super::conditions::KEEPS_MINOR;
 use super::draft::TaskDraft;
 use super::model::{Part, StepAdvice, Subject, Task};
-use super::script::Script;
+use super::script::RunbookWriter;
 use super::{checks, cordoned, etcd, kubeadm, kubespray};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
-use crate::lists::grouped;
+use crate::lists::group_by_key_in_first_seen_order;
 use crate::plan::steps::{Direction, Plan};
-use crate::platforms::{self, Check, Spec, Topic, general};
+use crate::platforms::{self, ChecklistItem, ChecklistTopic, PlatformSpec, general};
 use crate::policy::skew_policy::Policy;
 
 /// From this minor on a kubelet does not start on cgroup v1 by default.
 const NO_CGROUP_V1: Minor = Minor::new(35);
 
-/// The checks before the steps, each with its topic. Those of one topic are later joined to one checkbox.
-type Checks = Vec<(Topic, Task)>;
+/// Items of "Before you start", each with its topic. Those of one topic are later joined to one checkbox.
+type Checks = Vec<(ChecklistTopic, Task)>;
 
 /// The checkboxes of "Before you start", for the `steps` that are already written. `cluster` shows the end of the plan, and
-/// `minor_step_count` of its steps are between minors.
+/// `minor_change_step_count` of its steps are between minors.
 pub(super) fn checklist_before_steps(
-    cluster: &Cluster<'_>,
-    script: &mut Script,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     policy: &Policy,
-    (plan, minor_step_count): (&Plan, usize),
+    (plan, minor_change_step_count): (&Plan, usize),
     steps: &[StepAdvice],
 ) -> Vec<Task> {
     let is_up = cluster.direction == Direction::Up;
-    let tag = is_up.then(|| etcd::leftover_tag_task(cluster, script)).flatten();
+    let tag = is_up
+        .then(|| etcd::remove_leftover_etcd_image_tag_task(cluster, script))
+        .flatten();
     if steps.is_empty() {
-        return cordoned::tasks_before_steps(cluster, script)
+        return cordoned::cordon_tasks_before_steps(cluster, script)
             .into_iter()
             .chain(tag)
             .collect();
@@ -46,38 +48,42 @@ pub(super) fn checklist_before_steps(
     let own = cluster_state_checks(cluster, script, policy, &hops)
         .into_iter()
         .chain(tag);
-    let mut all: Checks = own.map(|task| (Topic::Own, task)).collect();
+    let mut all: Checks = own.map(|task| (ChecklistTopic::Own, task)).collect();
     // A local cluster has no provider and no pools.
-    if Spec::local(cluster.inventory).is_none() {
-        all.extend(owner_checks(cluster, script));
+    if PlatformSpec::of_local_cluster(cluster.inventory).is_none() {
+        all.extend(checks_for_other_managing_tools(cluster, script));
     }
-    let entered = entered_minors(cluster, &hops, script.conditions.is_set(KEEPS_MINOR));
+    let entered = minors_that_plan_upgrades_to(cluster, &hops, script.conditions.is_set(KEEPS_MINOR));
     all.extend(platform_checks(cluster, script, &hops));
     all.extend(compatibility_checks(
         cluster,
         script,
         (&hops, &entered),
-        minor_step_count > 0,
+        minor_change_step_count > 0,
     ));
     all.extend(node_and_drain_checks(cluster, script, steps, &all));
     // A check whose condition does not hold has no text.
     all.retain(|(_, task)| !task.parts.is_empty());
     all.sort_by_key(|(topic, _)| *topic);
-    let minors = minors_for_title(cluster, script, &entered);
-    let topics = grouped(all.into_iter()).into_iter();
+    let minors = target_minors_as_title_text(cluster, script, &entered);
+    let topics = group_by_key_in_first_seen_order(all.into_iter()).into_iter();
     let checkboxes = topics.flat_map(|(topic, tasks)| match checks::title(topic) {
         Some(title) => {
-            let mut draft = empty_check(cluster);
+            let mut draft = empty_checklist_item(cluster);
             draft.add_note(title, [("minors", minors.clone())]);
-            vec![join_as_bullets(script.write_task_with_precautions(draft), tasks)]
+            vec![join_checks_under_title(
+                script.write_task_with_precautions(draft),
+                tasks,
+            )]
         }
         None => tasks,
     });
     checkboxes.collect()
 }
 
-/// The task with a title, and each instruction of the `checks` as a bullet. A single one follows the title.
-fn join_as_bullets(mut title: Task, checks: Vec<Task>) -> Task {
+/// Joins a topic's checks to one checkbox: the `title` task, with each instruction of the `checks` as a bullet. A single
+/// instruction follows the title without a bullet.
+fn join_checks_under_title(mut title: Task, checks: Vec<Task>) -> Task {
     let parts: Vec<Part> = checks.into_iter().flat_map(|task| task.parts).collect();
     let instructions = parts.iter().filter(|part| matches!(part, Part::Instruction(_)));
     let dash = if instructions.count() > 1 { "- " } else { "" };
@@ -95,27 +101,41 @@ fn join_as_bullets(mut title: Task, checks: Vec<Task>) -> Task {
     title
 }
 
-/// The minors that the control plane or a node goes up to. `keeps_minor` is whether the control plane keeps its minor.
-fn entered_minors(cluster: &Cluster<'_>, hops: &BTreeSet<Minor>, keeps_minor: bool) -> BTreeSet<Minor> {
-    let moves = cluster.real_nodes().filter_map(|node| {
+/// The minors that the plan upgrades the control plane or a node to, or through. `control_plane_targets` are those of the
+/// control plane, and do not count if it keeps its minor.
+fn minors_that_plan_upgrades_to(
+    cluster: &SimulatedCluster<'_>,
+    control_plane_targets: &BTreeSet<Minor>,
+    control_plane_keeps_minor: bool,
+) -> BTreeSet<Minor> {
+    let moves = cluster.non_virtual_nodes().filter_map(|node| {
         cluster
             .node(node)
             .kubelet_minor()
-            .zip(cluster.minor_of_node(node))
+            .zip(cluster.node_minor_after_steps(node))
     });
     let of_nodes = moves.flat_map(|(from, to)| (from.next().number()..=to.number()).map(Minor::new));
     of_nodes
-        .chain(hops.iter().copied().filter(|_| !keeps_minor))
+        .chain(
+            control_plane_targets
+                .iter()
+                .copied()
+                .filter(|_| !control_plane_keeps_minor),
+        )
         .collect()
 }
 
-/// The `entered` minors as words for a title, or the version at the end of the plan if there are none.
-fn minors_for_title(cluster: &Cluster<'_>, script: &mut Script, entered: &BTreeSet<Minor>) -> String {
+/// The words for the minors that the plan upgrades to (`new_minors`), such as "1.34 and 1.35", for a checkbox's title. If
+/// there are none, the version at the end of the plan.
+fn target_minors_as_title_text(
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    new_minors: &BTreeSet<Minor>,
+) -> String {
     let end = cluster.control_plane;
-    match Vec::from_iter(entered)[..] {
-        [] => {
-            (cluster.typed_patch_goal(end)).map_or_else(|| end.to_string(), |goal| script.goal_as_word(goal))
-        }
+    match Vec::from_iter(new_minors)[..] {
+        [] => (cluster.target_if_patch_of(end))
+            .map_or_else(|| end.to_string(), |goal| script.target_as_shell_word(goal)),
         [only] => only.to_string(),
         [first, last] => format!("{first} and {last}"),
         [first, .., last] => format!("each version from {first} to {last}"),
@@ -124,8 +144,8 @@ fn minors_for_title(cluster: &Cluster<'_>, script: &mut Script, entered: &BTreeS
 
 /// The checks for other tools that may change versions or replace nodes. They come early, because a later check can already
 /// replace nodes, as Karpenter's pin does.
-fn owner_checks(cluster: &Cluster<'_>, script: &mut Script) -> Checks {
-    let mut owner = empty_check(cluster);
+fn checks_for_other_managing_tools(cluster: &SimulatedCluster<'_>, script: &mut RunbookWriter) -> Checks {
+    let mut owner = empty_checklist_item(cluster);
     if let Some(name) = cluster.platform.owner {
         owner.add_note(checks::OWNER_SHOWN, [("owner", name.to_owned())]);
     }
@@ -135,94 +155,117 @@ fn owner_checks(cluster: &Cluster<'_>, script: &mut Script) -> Checks {
     owner.add_note(checks::OWNER, [("tools", Vec::from_iter(tools).join(", "))]);
     let mut tasks = vec![script.write_task_with_precautions(owner)];
     let texts = [checks::LOCAL_DISKS, checks::EMPTY_POOLS];
-    tasks.extend(texts.map(|text| check_from_text(script, text, cluster.control_plane)));
-    tasks.into_iter().map(|task| (Topic::Owners, task)).collect()
+    tasks.extend(texts.map(|text| checklist_item_from_text(script, text, cluster.control_plane)));
+    tasks
+        .into_iter()
+        .map(|task| (ChecklistTopic::Owners, task))
+        .collect()
 }
 
-/// The checks that today's state of the cluster calls for. `hops` are the minors that the control plane goes to.
+/// The checks that today's state of the cluster calls for. `control_plane_targets` are the minors that the control plane
+/// goes to.
 fn cluster_state_checks(
-    cluster: &Cluster<'_>,
-    script: &mut Script,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     policy: &Policy,
-    hops: &BTreeSet<Minor>,
+    control_plane_targets: &BTreeSet<Minor>,
 ) -> Vec<Task> {
-    let (is_up, has_hop) = (cluster.direction == Direction::Up, !hops.is_empty());
+    let (is_up, has_hop) = (
+        cluster.direction == Direction::Up,
+        !control_plane_targets.is_empty(),
+    );
     let mut tasks = Vec::new();
     if is_up && has_hop {
-        let unfinished = kubeadm::unfinished_upgrade_check(cluster);
-        tasks.extend(unfinished.map(|(text, today)| check_from_text(script, text, today)));
+        let unfinished = kubeadm::unfinished_upgrade_text_and_minor(cluster);
+        tasks.extend(unfinished.map(|(text, today)| checklist_item_from_text(script, text, today)));
     } else if has_hop && kubeadm::manages_control_plane(cluster) {
         tasks.push(kubeadm::rollback_dry_run(cluster, script));
     } else if has_hop && cluster.platform.control_plane_back.is_none() {
-        tasks.push(check_from_text(
+        tasks.push(checklist_item_from_text(
             script,
             checks::TRY_ON_COPY,
             cluster.control_plane,
         ));
     }
-    tasks.extend(cordoned::tasks_before_steps(cluster, script));
+    tasks.extend(cordoned::cordon_tasks_before_steps(cluster, script));
     if is_up && (has_hop || cluster.last_kubeadm.is_some()) {
         tasks.extend(excluded_node_checks(cluster, script, policy));
     }
     tasks
 }
 
-/// The checks that the platform and the upgraders of its nodes ask for.
-fn platform_checks(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor>) -> Checks {
+/// The checks in "Before you start" that the platform and the tools that upgrade its nodes ask for.
+fn platform_checks(
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    control_plane_targets: &BTreeSet<Minor>,
+) -> Checks {
     let upgraders = cluster.upgraders.iter();
-    let mut texts: Vec<Check> = Vec::new();
+    let mut texts: Vec<ChecklistItem> = Vec::new();
     if cluster.direction == Direction::Up {
         texts.extend(cluster.platform.before);
         let inventory = cluster.inventory;
         texts.extend(
-            platforms::terms_of_platform_chosen_cloud_manager(inventory)
-                .map(|it| (Topic::Compatibility, it.before)),
+            platforms::cloud_manager_chosen_by_platform(inventory)
+                .map(|it| (ChecklistTopic::Compatibility, it.before)),
         );
-        texts.extend(platforms::product_checks(inventory, !hops.is_empty()));
-        let is_hop = |minor| hops.contains(&Minor::new(minor)) && !script.conditions.is_set(KEEPS_MINOR);
+        texts.extend(platforms::checks_for_products_without_spec(
+            inventory,
+            !control_plane_targets.is_empty(),
+        ));
+        let is_hop = |minor| {
+            control_plane_targets.contains(&Minor::new(minor)) && !script.conditions.is_set(KEEPS_MINOR)
+        };
         let is_new = |minor| {
             is_hop(minor)
                 || cluster
-                    .real_nodes()
-                    .any(|node| cluster.has_moved_up_across(node, Minor::new(minor)))
+                    .non_virtual_nodes()
+                    .any(|node| cluster.was_upgraded_to_or_past(node, Minor::new(minor)))
         };
         let own = cluster.distribution();
         let of_servers = own.before_minor.iter().filter(|it| is_hop(it.minor));
         let of_hosts = own.before_any_host.iter().filter(|it| is_new(it.minor));
-        texts.extend(of_servers.chain(of_hosts).map(|it| (Topic::Own, it.text)));
+        texts.extend(
+            of_servers
+                .chain(of_hosts)
+                .map(|it| (ChecklistTopic::Own, it.text)),
+        );
         texts.extend(upgraders.flat_map(|upgrader| upgrader.before));
     } else {
         texts.extend(cluster.platform.before_back);
         texts.extend(upgraders.flat_map(|upgrader| upgrader.before_back));
-        texts.push((Topic::Own, checks::PAUSE_CREATORS));
+        texts.push((ChecklistTopic::Own, checks::PAUSE_CREATORS));
     }
     let to = cluster.control_plane;
     let checks = texts
         .into_iter()
-        .map(|(topic, text)| (topic, check_from_text(script, text, to)));
+        .map(|(topic, text)| (topic, checklist_item_from_text(script, text, to)));
     checks.collect()
 }
 
-/// The checks for what changes between the minors: data, add-ons, APIs and flags. `is_minor` is whether anything gets
-/// another minor.
+/// The checks for what changes between the minors: data, add-ons, APIs and flags. `changes_any_minor` is whether anything
+/// gets another minor.
 fn compatibility_checks(
-    cluster: &Cluster<'_>,
-    script: &mut Script,
-    (hops, entered): (&BTreeSet<Minor>, &BTreeSet<Minor>),
-    is_minor: bool,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    (control_plane_targets, all_target_minors): (&BTreeSet<Minor>, &BTreeSet<Minor>),
+    changes_any_minor: bool,
 ) -> Checks {
-    let (is_up, has_hop) = (cluster.direction == Direction::Up, !hops.is_empty());
-    let has_servers = cluster.real_nodes().any(|node| cluster.is_server(node));
+    let (is_up, has_hop) = (
+        cluster.direction == Direction::Up,
+        !control_plane_targets.is_empty(),
+    );
+    let has_servers = cluster.non_virtual_nodes().any(|node| cluster.is_server(node));
     let is_managed = cluster.platform.is_managed || cluster.platform.may_be_managed && !has_servers;
     let mut drafts = Vec::new();
-    if is_up && let Some(links) = release_note_links(cluster, entered) {
-        let mut notes = empty_check(cluster);
+    if is_up && let Some(links) = release_note_links(cluster, all_target_minors) {
+        let mut notes = empty_checklist_item(cluster);
         notes.add_note(checks::RELEASE_NOTES, [("release-notes", links)]);
         drafts.push(notes);
     }
-    if is_minor {
-        let mut add_ons = empty_check(cluster);
-        let may_have_manager = !is_managed && Spec::local(cluster.inventory).is_none();
+    if changes_any_minor {
+        let mut add_ons = empty_checklist_item(cluster);
+        let may_have_manager = !is_managed && PlatformSpec::of_local_cluster(cluster.inventory).is_none();
         let upgraders = cluster.upgraders.iter().filter(|_| is_up);
         add_ons.notes.push(checks::ADD_ONS);
         add_ons
@@ -234,48 +277,64 @@ fn compatibility_checks(
         drafts.push(add_ons);
     }
     let mut all: Checks = (drafts.into_iter())
-        .map(|draft| (Topic::Compatibility, script.write_task_with_precautions(draft)))
+        .map(|draft| {
+            (
+                ChecklistTopic::Compatibility,
+                script.write_task_with_precautions(draft),
+            )
+        })
         .collect();
-    let has_flags = is_minor && is_up && !is_managed;
-    let last_hop = hops.last().filter(|_| !script.conditions.is_set(KEEPS_MINOR));
+    let has_flags = changes_any_minor && is_up && !is_managed;
+    let last_hop = control_plane_targets
+        .last()
+        .filter(|_| !script.conditions.is_set(KEEPS_MINOR));
     let of_etcd = last_hop.and_then(|&to| etcd::experimental_flags_check(cluster, to));
     let others = [
         (
             !script.conditions.is_set(KEEPS_MINOR) && is_up,
-            (Topic::Compatibility, checks::REMOVED_APIS),
+            (ChecklistTopic::Compatibility, checks::REMOVED_APIS),
         ),
-        (!is_up, (Topic::Compatibility, checks::NEWER_APIS)),
-        (has_flags, (Topic::Compatibility, checks::REMOVED_FLAGS)),
+        (!is_up, (ChecklistTopic::Compatibility, checks::NEWER_APIS)),
+        (has_flags, (ChecklistTopic::Compatibility, checks::REMOVED_FLAGS)),
         (
             has_flags && of_etcd.is_some(),
-            (Topic::Compatibility, of_etcd.unwrap_or_default()),
+            (ChecklistTopic::Compatibility, of_etcd.unwrap_or_default()),
         ),
         (
             script.needs_backup || has_hop && !is_managed,
-            (Topic::Backup, checks::BACKUP),
+            (ChecklistTopic::Backup, checks::BACKUP),
         ),
     ];
-    all.extend(applicable_checks(cluster, script, &others));
+    all.extend(write_checks_that_apply(cluster, script, &others));
     all
 }
 
-fn applicable_checks(cluster: &Cluster<'_>, script: &mut Script, checks: &[(bool, Check)]) -> Checks {
-    let own = checks.iter().filter(|(applies, _)| *applies);
-    own.map(|&(_, (topic, text))| (topic, check_from_text(script, text, cluster.control_plane)))
-        .collect()
+fn write_checks_that_apply(
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    checks_with_condition: &[(bool, ChecklistItem)],
+) -> Checks {
+    let own = checks_with_condition.iter().filter(|(applies, _)| *applies);
+    own.map(|&(_, (topic, text))| {
+        (
+            topic,
+            checklist_item_from_text(script, text, cluster.control_plane),
+        )
+    })
+    .collect()
 }
 
-/// The links to the notes of Kubernetes, and to those of the distribution, which need not repeat them: for each minor
-/// that is `entered`, and for one that gets a patch.
-fn release_note_links(cluster: &Cluster<'_>, entered: &BTreeSet<Minor>) -> Option<String> {
+/// The links to the notes of Kubernetes, and to those of the distribution, which need not repeat them: for each of the
+/// `new_minors`, and for a minor that gets a patch.
+fn release_note_links(cluster: &SimulatedCluster<'_>, new_minors: &BTreeSet<Minor>) -> Option<String> {
     let patched = cluster.is_patching.then_some(cluster.control_plane);
-    let minors: BTreeSet<Minor> = entered.iter().copied().chain(patched).collect();
+    let minors: BTreeSet<Minor> = new_minors.iter().copied().chain(patched).collect();
     if minors.is_empty() {
         return None;
     }
     let upstream = links_per_minor(&minors, |minor| {
         let file = general::RELEASE_NOTES;
-        if !entered.contains(&minor) {
+        if !new_minors.contains(&minor) {
             return file.to_owned();
         }
         // The file begins with its latest patch. This heading is that of the minor's first release.
@@ -302,30 +361,30 @@ fn links_per_minor(minors: &BTreeSet<Minor>, url: impl Fn(Minor) -> String) -> S
     links.collect::<Vec<_>>().join(", ")
 }
 
-/// The checks of the nodes themselves, and of their drains. `earlier` are the checks before these.
+/// The checks of the nodes themselves, and of their drains. `earlier_checks` are those above them in "Before you start".
 fn node_and_drain_checks(
-    cluster: &Cluster<'_>,
-    script: &mut Script,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     steps: &[StepAdvice],
-    earlier: &Checks,
+    earlier_checks: &Checks,
 ) -> Checks {
-    let earlier = earlier.iter().map(|(_, task)| task);
+    let earlier = earlier_checks.iter().map(|(_, task)| task);
     let mut blocks = (steps.iter().flat_map(StepAdvice::tasks).chain(earlier)).flat_map(Task::shell_blocks);
     let uses_ssh = blocks.any(|block| block.lines().any(|line| line.trim_start().starts_with("ssh ")));
     let moved: Vec<usize> = cluster
-        .real_nodes()
-        .filter(|&node| cluster.has_moved(node))
+        .non_virtual_nodes()
+        .filter(|&node| cluster.has_changed_version(node))
         .collect();
     let meets_cgroups = moved.iter().any(|&node| {
         let own = cluster.node(node);
         let chooses_system = !cluster.upgrader(node).is_automatic() || !cluster.platform.is_managed;
         let is_linux = !own.is_windows() && !own.fargate;
-        chooses_system && is_linux && cluster.has_moved_up_across(node, NO_CGROUP_V1)
+        chooses_system && is_linux && cluster.was_upgraded_to_or_past(node, NO_CGROUP_V1)
     });
     let is_refused = |node: usize| {
         let today = cluster.node(node).kubelet_minor();
         let is_judged_newer = cluster
-            .minor_of_node(node)
+            .node_minor_after_steps(node)
             .is_some_and(|own| own.next() >= NO_CGROUP_V1);
         cluster.is_server(node) && today < Some(NO_CGROUP_V1) && is_judged_newer
     };
@@ -333,63 +392,79 @@ fn node_and_drain_checks(
         || cluster.platform.refuses_cgroup_v1.is_some()
             && cluster.direction == Direction::Up
             && cluster.control_plane >= NO_CGROUP_V1
-            && cluster.real_nodes().any(is_refused);
+            && cluster.non_virtual_nodes().any(is_refused);
     // Karpenter's item for a new minor points to the budgets, also if no step moves a node.
     let may_raise_pin = cluster.direction == Direction::Up
         && !script.conditions.is_set(KEEPS_MINOR)
         && cluster.upgraders.iter().any(|it| it.checks_replace_nodes);
     let texts = [
-        (uses_ssh, (Topic::Nodes, checks::SSH)),
-        (meets_cgroups, (Topic::Nodes, checks::CGROUPS)),
-        (leaves_cri_o_behind(cluster), (Topic::Own, checks::CRI_O)),
+        (uses_ssh, (ChecklistTopic::Nodes, checks::SSH)),
+        (meets_cgroups, (ChecklistTopic::Nodes, checks::CGROUPS)),
+        (
+            leaves_cri_o_at_other_minor(cluster),
+            (ChecklistTopic::Own, checks::CRI_O),
+        ),
         (
             !moved.is_empty() || may_raise_pin,
-            (Topic::Drains, checks::BUDGETS),
+            (ChecklistTopic::Drains, checks::BUDGETS),
         ),
     ];
-    let mut all = applicable_checks(cluster, script, &texts);
+    let mut all = write_checks_that_apply(cluster, script, &texts);
     if !cluster.drained.is_empty() {
-        let mut task = check_from_text(script, checks::DRAINS, cluster.control_plane);
+        let mut task = checklist_item_from_text(script, checks::DRAINS, cluster.control_plane);
         task.parts
             .push(Part::Block(script.drain_dry_run_block(&cluster.drained)));
-        all.push((Topic::Drains, task));
+        all.push((ChecklistTopic::Drains, task));
     }
     all
 }
 
 /// Whether the steps give a kubelet a minor that the CRI-O on its host does not have. A new machine brings its own.
-fn leaves_cri_o_behind(cluster: &Cluster<'_>) -> bool {
+fn leaves_cri_o_at_other_minor(cluster: &SimulatedCluster<'_>) -> bool {
     let is_left = |node: usize| {
         let own = cluster.node(node);
         let minors = own
             .kubelet_minor()
-            .zip(cluster.minor_of_node(node))
+            .zip(cluster.node_minor_after_steps(node))
             .zip(own.cri_o_minor());
         minors.is_some_and(|((from, to), cri_o)| !cluster.has_reached(from, to) && cri_o != to)
             && !cluster.is_replaced(node)
             && !cluster.upgrader(node).replaces_nodes()
     };
-    cluster.judged_nodes().any(is_left)
-        && !platforms::picks_image(cluster.inventory)
+    cluster.non_excluded_real_nodes().any(is_left)
+        && !platforms::platform_chooses_node_image(cluster.inventory)
         && !cluster.platform.upgrades_runtime
 }
 
-pub(super) fn checklist_after_steps(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {
+pub(super) fn checklist_after_steps(
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    plan: &Plan,
+) -> Vec<Task> {
     let to = cluster.control_plane;
     let upgraders = cluster.upgraders.iter();
     if cluster.direction == Direction::Down {
         let texts = upgraders
             .flat_map(|upgrader| upgrader.afterwards_back)
             .chain([&checks::RESUME_CREATORS]);
-        return texts.map(|text| check_from_text(script, text, to)).collect();
+        return texts
+            .map(|text| checklist_item_from_text(script, text, to))
+            .collect();
     }
     let texts =
         (cluster.platform.afterwards.iter()).chain(upgraders.flat_map(|upgrader| upgrader.afterwards));
-    let texts = texts.copied().chain(kubespray::last_play_reminder(script));
-    let mut tasks: Vec<Task> = texts.map(|text| check_from_text(script, text, to)).collect();
+    let texts = texts
+        .copied()
+        .chain(kubespray::reminder_to_run_worker_play(script));
+    let mut tasks: Vec<Task> = texts
+        .map(|text| checklist_item_from_text(script, text, to))
+        .collect();
     if let Some(ending) = cluster.platform.ending {
         let reached = plan.steps.is_empty().then_some(ending.reached);
-        let last = if cluster.real_nodes().any(|node| cluster.is_short_of(node, to)) {
+        let last = if cluster
+            .non_virtual_nodes()
+            .any(|node| cluster.node_has_not_reached(node, to))
+        {
             Some(ending.unfinished)
         } else {
             (to.number() >= ending.finished_from).then_some(ending.finished)
@@ -403,51 +478,56 @@ pub(super) fn checklist_after_steps(cluster: &Cluster<'_>, script: &mut Script, 
 }
 
 /// The checks that name the excluded nodes that would stop the upgrade, because they are too old or NotReady.
-fn excluded_node_checks(cluster: &Cluster<'_>, script: &mut Script, policy: &Policy) -> Vec<Task> {
+fn excluded_node_checks(
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    policy: &Policy,
+) -> Vec<Task> {
     let to = cluster.control_plane;
     let is_old = |node: usize| {
-        (cluster.minor_of_node(node)).is_some_and(|own| policy.is_behind(Component::Kubelet, own, to))
+        (cluster.node_minor_after_steps(node))
+            .is_some_and(|own| policy.is_behind(Component::Kubelet, own, to))
     };
     let is_dead =
         |node: usize| cluster.node(node).ready == Some(false) && !cluster.upgrader(node).replaces_nodes();
     let kinds: [(_, &dyn Fn(usize) -> bool); 2] =
         [(checks::EXCLUDED_OLD, &is_old), (checks::EXCLUDED_DEAD, &is_dead)];
     let tasks = kinds.into_iter().filter_map(|(text, is_such)| {
-        let nodes: Vec<usize> = (cluster.real_nodes())
+        let nodes: Vec<usize> = (cluster.non_virtual_nodes())
             .filter(|&node| cluster.node(node).excluded && is_such(node))
             .collect();
-        let mut draft = empty_check(cluster);
-        draft.add_note(text, [("nodes", script.name_list(cluster, &nodes))]);
+        let mut draft = empty_checklist_item(cluster);
+        draft.add_note(text, [("nodes", script.node_names_as_markdown(cluster, &nodes))]);
         (!nodes.is_empty()).then(|| script.write_task_with_precautions(draft))
     });
     tasks.collect()
 }
 
-pub(super) fn missing_data_check(cluster: &Cluster<'_>, script: &mut Script) -> Task {
-    check_from_text(script, checks::NO_DATA, cluster.control_plane)
+pub(super) fn missing_data_check(cluster: &SimulatedCluster<'_>, script: &mut RunbookWriter) -> Task {
+    checklist_item_from_text(script, checks::NO_DATA, cluster.control_plane)
 }
 
 pub(super) fn missing_kube_proxy_check(
-    cluster: &Cluster<'_>,
-    script: &mut Script,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     nodes: &[usize],
 ) -> Option<Task> {
     (!nodes.is_empty()).then(|| {
-        let mut draft = empty_check(cluster);
+        let mut draft = empty_checklist_item(cluster);
         draft.add_note(
             checks::NO_KUBE_PROXY,
-            [("nodes", script.name_list(cluster, nodes))],
+            [("nodes", script.node_names_as_markdown(cluster, nodes))],
         );
         script.write_task_with_precautions(draft)
     })
 }
 
-/// The draft of a check without text. The caller adds the text as notes.
-fn empty_check(cluster: &Cluster<'_>) -> TaskDraft {
+/// An item of the checklists before and after the steps, still without text. The caller adds the text as notes.
+fn empty_checklist_item(cluster: &SimulatedCluster<'_>) -> TaskDraft {
     TaskDraft::new(&general::CHECK, Subject::Cluster, cluster.control_plane)
 }
 
-fn check_from_text(script: &mut Script, text: &'static str, to: Minor) -> Task {
+fn checklist_item_from_text(script: &mut RunbookWriter, text: &'static str, to: Minor) -> Task {
     let mut draft = TaskDraft::new(&general::CHECK, Subject::Cluster, to);
     draft.ending = text;
     script.write_task_with_precautions(draft)

@@ -2,17 +2,17 @@
 //!
 //! Only the runbook has checkboxes, so what was not observed is worded as an instruction: a statement would read as a result.
 
-use crate::platforms::Topic;
+use crate::platforms::ChecklistTopic;
 
 /// The title of the checkbox that has the checks of a topic as its bullets.
-pub(super) const fn title(topic: Topic) -> Option<&'static str> {
+pub(super) const fn title(topic: ChecklistTopic) -> Option<&'static str> {
     match topic {
-        Topic::Tools => Some("# **Check your tools.**"),
-        Topic::Owners => Some("# **Check what else manages nodes.**"),
-        Topic::Compatibility => Some("# **Check compatibility with {minors}.**"),
-        Topic::Nodes => Some("# **Check each node.**"),
-        Topic::Drains => Some("# **Check drains.**"),
-        Topic::Own | Topic::Backup => None,
+        ChecklistTopic::Tools => Some("# **Check your tools.**"),
+        ChecklistTopic::Owners => Some("# **Check what else manages nodes.**"),
+        ChecklistTopic::Compatibility => Some("# **Check compatibility with {minors}.**"),
+        ChecklistTopic::Nodes => Some("# **Check each node.**"),
+        ChecklistTopic::Drains => Some("# **Check drains.**"),
+        ChecklistTopic::Own | ChecklistTopic::Backup => None,
     }
 }
 

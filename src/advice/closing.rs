@@ -2,22 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use super::cluster::Cluster;
+use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
 use super::model::{Subject, Task};
-use super::script::Script;
-use super::wait::Wait;
+use super::script::RunbookWriter;
+use super::wait::WaitCommands;
 use crate::inventory::KubeProxy;
-use crate::plan::rest::Rest;
+use crate::plan::rest::TargetProgress;
 use crate::plan::steps::{Plan, StepKind};
-use crate::platforms::{self, Row, general};
-use crate::policy::goal::is_add_on;
-use crate::run_flags::Use;
+use crate::platforms::{self, TaskTemplate, general};
+use crate::policy::goal::is_kube_proxy_an_add_on;
+use crate::run_flags::PrintedCommand;
 
 /// What the user asked for, as far as the advice needs it besides the plan.
-pub(crate) struct Request<'a> {
-    pub(crate) rest: &'a Rest,
-    /// How many steps of the plan are between minors. The others change only the patch.
+pub(crate) struct RunbookRequest<'a> {
+    pub(crate) rest: &'a TargetProgress,
+    /// How many steps of the plan change a minor version. The steps after them change only the patch.
     pub(crate) planned: usize,
     /// Whether the preflight check would stop because required data was not read.
     pub(crate) lacks_data: bool,
@@ -25,19 +25,24 @@ pub(crate) struct Request<'a> {
     pub(crate) without_kube_proxy: Vec<String>,
 }
 
-impl Request<'_> {
-    /// Whether the plan ends with a patch that must come first, although something of an older minor is left too.
+impl RunbookRequest<'_> {
+    /// Whether the plan only installs the patch of `--target`, which the control plane needs first. Whatever runs an older
+    /// minor then gets its steps in the next runbook.
     fn needs_another_runbook_after(&self, plan: &Plan) -> bool {
         let (minors, patch) = plan.steps.split_at(self.planned);
         minors.last().is_none_or(|it| it.kind == StepKind::Emulation)
             && !patch.is_empty()
-            && self.rest.needs_plan()
-            && !self.rest.may_nodes_move_to_goal()
+            && self.rest.has_minor_version_change_left()
+            && !self.rest.is_control_plane_ready_for_nodes()
     }
 }
 
 /// How many nodes get their steps only in the next runbook. `cluster` shows the end of `plan`.
-pub(super) fn count_postponed_nodes(cluster: &Cluster<'_>, request: &Request<'_>, plan: &Plan) -> usize {
+pub(super) fn count_nodes_left_for_next_runbook(
+    cluster: &SimulatedCluster<'_>,
+    request: &RunbookRequest<'_>,
+    plan: &Plan,
+) -> usize {
     let rest = request.rest;
     let left = rest
         .left
@@ -47,26 +52,27 @@ pub(super) fn count_postponed_nodes(cluster: &Cluster<'_>, request: &Request<'_>
         .flat_map(|(_, names)| names.difference(&rest.ahead))
         .filter_map(|name| cluster.index_of(name));
     let older: BTreeSet<usize> = nodes
-        .filter(|&node| cluster.is_short_of(node, rest.goal.minor()))
+        .filter(|&node| cluster.node_has_not_reached(node, rest.goal.minor()))
         .collect();
     older.len()
 }
 
-/// The command that prints the runbook again, and the last task. `cluster` shows the end of `plan`.
+/// The two closing tasks: the command that prints the runbook again, and the last check. Each is `None` if the runbook has
+/// none. `cluster` shows the end of `plan`.
 pub(super) fn reprint_and_verify_tasks(
-    cluster: &Cluster<'_>,
-    script: &mut Script,
-    request: &Request<'_>,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    request: &RunbookRequest<'_>,
     plan: &Plan,
 ) -> [Option<Task>; 2] {
     let (rest, to) = (request.rest, request.rest.goal.minor());
     if plan.steps.is_empty() && !(rest.has_arrived && rest.left.is_empty()) {
         return [None, None];
     }
-    let flags = script.skew_flags(Use::SameQuestion);
-    let typed = script.goal_as_word(&rest.goal);
-    let draft = |row: &'static Row, target: &str| TaskDraft {
-        words: vec![("question", format!("--target {target}{flags}"))],
+    let flags = script.kubectl_skew_flags(PrintedCommand::RepeatedRun);
+    let typed = script.target_as_shell_word(&rest.goal);
+    let draft = |row: &'static TaskTemplate, target: &str| TaskDraft {
+        placeholders: vec![("question", format!("--target {target}{flags}"))],
         ..TaskDraft::new(row, Subject::Cluster, to)
     };
     let again = draft(&general::PRINT_AGAIN, &typed);
@@ -77,17 +83,17 @@ pub(super) fn reprint_and_verify_tasks(
             .left
             .keys()
             .any(|lag| !lag.is_of_node && lag.release.minor != to);
-    let wait = wait_for_goal(cluster, script, rest);
-    let mut last = if count_postponed_nodes(cluster, request, plan) > 0
+    let wait = final_wait_for_target(cluster, script, rest);
+    let mut last = if count_nodes_left_for_next_runbook(cluster, request, plan) > 0
         || request.needs_another_runbook_after(plan) && has_older_pods
     {
         draft(&general::GO_ON, &typed)
-    } else if patch_depends_on_vendor(cluster, rest) {
+    } else if only_vendor_can_install_target_patch(cluster, rest) {
         let mut verify = draft(&general::VERIFY, &to.to_string());
         verify.add_note(general::VERIFIES_MINOR, [("typed", typed)]);
         verify
             .notes
-            .extend(wait.has_patch().then_some(general::WAITS_FOR_PATCH));
+            .extend(wait.asks_for_a_patch().then_some(general::WAITS_FOR_PATCH));
         verify
     } else {
         draft(&general::VERIFY, &typed)
@@ -101,48 +107,54 @@ pub(super) fn reprint_and_verify_tasks(
     ]
 }
 
-/// Whether something lacks the typed patch that no step can give it.
-fn patch_depends_on_vendor(cluster: &Cluster<'_>, rest: &Rest) -> bool {
-    let of_nodes = rest.left.iter().filter(|(lag, _)| lag.is_of_node);
+/// Whether something lacks the patch that `--target` names, and only the vendor can install it there.
+fn only_vendor_can_install_target_patch(cluster: &SimulatedCluster<'_>, progress: &TargetProgress) -> bool {
+    let of_nodes = progress.left.iter().filter(|(lag, _)| lag.is_of_node);
     let mut nodes = of_nodes
         .flat_map(|(_, names)| names)
         .filter_map(|name| cluster.index_of(name));
-    cluster.has_typed_patch(rest.goal.minor())
+    cluster.target_is_patch_of(progress.goal.minor())
         && cluster.vendor_chooses_patch(None)
-        && (!rest.has_arrived || nodes.any(|node| cluster.vendor_chooses_patch(Some(node))))
+        && (!progress.has_arrived || nodes.any(|node| cluster.vendor_chooses_patch(Some(node))))
 }
 
-/// The wait for all that the goal includes, as far as the plan takes it there.
-fn wait_for_goal(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
-    let to = rest.goal.minor();
-    let mut wait = Wait::default();
-    wait.add_condition("control-plane", cluster.awaited_release(to));
-    let stays = |&node: &usize| !cluster.node(node).is_leaving();
-    let is_awaited =
-        |&node: &usize| rest.goal_includes_node(&cluster.node(node).name) && !cluster.is_short_of(node, to);
-    let mut included: Vec<usize> = cluster.judged_nodes().filter(is_awaited).collect();
+/// The `kubectl skew wait` of the last check: for all that must reach the target version, as far as the plan takes it
+/// there.
+fn final_wait_for_target(
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    progress: &TargetProgress,
+) -> WaitCommands {
+    let to = progress.goal.minor();
+    let mut wait = WaitCommands::default();
+    wait.add_condition("control-plane", cluster.control_plane_release_to_wait_for(to));
+    let stays = |&node: &usize| !cluster.node(node).is_being_removed_or_stopped();
+    let is_awaited = |&node: &usize| {
+        progress.must_node_reach_target(&cluster.node(node).name) && !cluster.node_has_not_reached(node, to)
+    };
+    let mut included: Vec<usize> = cluster.non_excluded_real_nodes().filter(is_awaited).collect();
     let releases: BTreeSet<_> = included
         .iter()
-        .map(|&node| cluster.awaited_release_on(node, to))
+        .map(|&node| cluster.node_release_to_wait_for(node, to))
         .collect();
     if let Some(&release) = releases
         .first()
-        .filter(|_| releases.len() == 1 && included.len() == cluster.judged_nodes().count())
+        .filter(|_| releases.len() == 1 && included.len() == cluster.non_excluded_real_nodes().count())
     {
         wait.add_condition("nodes", release);
     } else {
         included.retain(stays);
-        let before = if cluster.has_typed_patch(to) {
+        let before = if cluster.target_is_patch_of(to) {
             to
         } else {
             to.older_by(1)
         };
-        wait.add_nodes((cluster, script), &included, (before, to));
+        wait.add_conditions_for_nodes((cluster, script), &included, (before, to));
     }
     // No condition holds for a kube-proxy whose version cannot be read.
     let are_seen = |is_such: &dyn Fn(&KubeProxy) -> bool| {
         let proxies = cluster
-            .judged_nodes()
+            .non_excluded_real_nodes()
             .filter(stays)
             .flat_map(|node| &cluster.node(node).proxies);
         let mut own = proxies.filter(|proxy| is_such(proxy)).peekable();
@@ -150,12 +162,13 @@ fn wait_for_goal(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wai
     };
     let has_arrived = |node| {
         cluster
-            .minor_of_proxies(node)
+            .kube_proxy_minor_on(node)
             .is_none_or(|own| cluster.has_reached(own, to))
     };
-    let have_arrived = rest.ahead.is_empty() && cluster.judged_nodes().filter(stays).all(has_arrived);
+    let have_arrived =
+        progress.ahead.is_empty() && cluster.non_excluded_real_nodes().filter(stays).all(has_arrived);
     let (carried, inventory) = (
-        platforms::habits(cluster.inventory).kube_proxies,
+        platforms::upgrade_behaviour(cluster.inventory).kube_proxies,
         cluster.inventory,
     );
     let mut proxies = inventory
@@ -164,22 +177,32 @@ fn wait_for_goal(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wai
         .flat_map(|node| &node.proxies)
         .chain(&inventory.stray_proxies);
     // No step installs a patch of an add-on.
-    let is_by_minor = cluster.awaited_release(to).has_patch() && proxies.any(|it| is_add_on(it, carried));
-    let is_for_all = rest.includes_all() && are_seen(&|_| true) && have_arrived;
+    let is_by_minor = cluster.control_plane_release_to_wait_for(to).has_patch()
+        && proxies.any(|it| is_kube_proxy_an_add_on(it, carried));
+    let is_for_all = progress.must_all_nodes_reach_target() && are_seen(&|_| true) && have_arrived;
     if is_for_all {
         wait.add_condition(
             "kube-proxy",
             if is_by_minor {
                 to.into()
             } else {
-                cluster.awaited_release(to).without_build()
+                cluster
+                    .control_plane_release_to_wait_for(to)
+                    .without_vendor_build()
             },
         );
     }
     if !is_for_all || is_by_minor {
         for name in carried {
-            if are_seen(&|proxy| proxy.workload().is_some_and(|it| it.is_one_of(&[name]))) {
-                wait.add_condition(&format!("daemonset/{name}"), cluster.awaited_release(to));
+            if are_seen(&|proxy| {
+                proxy
+                    .workload()
+                    .is_some_and(|it| it.is_daemon_set_named_in(&[name]))
+            }) {
+                wait.add_condition(
+                    &format!("daemonset/{name}"),
+                    cluster.control_plane_release_to_wait_for(to),
+                );
             }
         }
     }

@@ -3,7 +3,7 @@
 
 use super::draft::TaskDraft;
 use super::model::{StepAdvice, Subject};
-use super::script::Script;
+use super::script::RunbookWriter;
 use crate::inventory::component::Component;
 use crate::inventory::{Instance, Inventory};
 use crate::plan::steps::{Direction, Plan, Step};
@@ -13,16 +13,16 @@ use crate::policy::skew_policy::Policy;
 const MANAGER: Component = Component::CloudControllerManager;
 
 /// Adds a checkbox for the cloud-controller-manager to each step that takes the control plane to a newer minor than it runs.
-pub(super) fn add_upgrade_checkboxes(
+pub(super) fn add_cloud_manager_upgrade_tasks(
     (inventory, policy): (&Inventory, &Policy),
-    script: &mut Script,
+    script: &mut RunbookWriter,
     plan: &Plan,
     advice: &mut [StepAdvice],
 ) {
     let own = inventory.instances.iter();
     let own = own.filter(|it| it.component == MANAGER && it.judged);
-    let is_ours = plan.direction == Direction::Up
-        && platforms::terms_of_platform_chosen_cloud_manager(inventory).is_none();
+    let is_ours =
+        plan.direction == Direction::Up && platforms::cloud_manager_chosen_by_platform(inventory).is_none();
     let Some(mut runs) = own.filter_map(Instance::effective).min().filter(|_| is_ours) else {
         return;
     };
@@ -30,11 +30,11 @@ pub(super) fn add_upgrade_checkboxes(
         if step.component == Some(MANAGER) {
             runs = step.to;
         }
-        if !step.raises_minor() || runs >= step.to {
+        if !step.raises_apiserver_minor() || runs >= step.to {
             continue;
         }
-        let oldest = policy.oldest_allowed(MANAGER, step.to, None);
-        let (row, awaited) = if plan.steps[place + 1..].iter().any(Step::raises_minor) {
+        let oldest = policy.oldest_allowed_minor(MANAGER, step.to, None);
+        let (row, awaited) = if plan.steps[place + 1..].iter().any(Step::raises_apiserver_minor) {
             (&general::CLOUD_MANAGER, step.to)
         } else if runs < oldest {
             (&general::CLOUD_MANAGER_OUT, oldest)
@@ -46,7 +46,7 @@ pub(super) fn add_upgrade_checkboxes(
         draft
             .notes
             .extend(inventory.cloud_manager.instruction_if_pinned());
-        draft.words.push(("awaited", awaited.to_string()));
+        draft.placeholders.push(("awaited", awaited.to_string()));
         draft.wait.add_condition(MANAGER.name(), awaited);
         advice.tasks.push(script.write_task_with_precautions(draft));
         runs = awaited;

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::cluster::Cluster;
+use super::cluster::SimulatedCluster;
 use super::{etcd, kops};
 use crate::inventory::KubeProxy;
 use crate::inventory::component::Component;
@@ -19,15 +19,18 @@ pub(super) const KEEPS_MINOR: &str = "keeps-minor";
 /// The condition that a step so far begins with the preflight check.
 pub(super) const PREFLIGHT: &str = "preflight";
 
-pub(super) struct Conditions(BTreeMap<&'static str, bool>);
+pub(super) struct TemplateConditions(BTreeMap<&'static str, bool>);
 
-impl Conditions {
-    pub(super) fn of(cluster: &Cluster<'_>, plan: &Plan) -> Self {
+impl TemplateConditions {
+    pub(super) fn of(cluster: &SimulatedCluster<'_>, plan: &Plan) -> Self {
         let inventory = cluster.inventory;
-        let nodes = || cluster.real_nodes().map(|node| cluster.node(node));
+        let nodes = || cluster.non_virtual_nodes().map(|node| cluster.node(node));
         let linux = || nodes().filter(|node| !node.is_windows());
-        let is_standard = |it: &KubeProxy| it.workload().is_some_and(|own| own.is_one_of(&["kube-proxy"]));
-        let hops = plan.steps.iter().filter(|step| step.raises_minor());
+        let is_standard = |it: &KubeProxy| {
+            it.workload()
+                .is_some_and(|own| own.is_daemon_set_named_in(&["kube-proxy"]))
+        };
+        let hops = plan.steps.iter().filter(|step| step.raises_apiserver_minor());
         let mut of_control_plane = plan.steps.iter().filter(|step| step.kind.moves_apiservers());
         let mut instances = inventory.instances.iter();
         let mut all = BTreeMap::from([
@@ -39,7 +42,7 @@ impl Conditions {
             ("excluded", nodes().any(|node| node.excluded)),
             (
                 "kube-proxy-everywhere",
-                !inventory.may_have_unread(Resource::Nodes)
+                !inventory.may_lack_objects_of(Resource::Nodes)
                     && linux().next().is_some()
                     && linux().all(|node| node.proxies.iter().any(is_standard)),
             ),
@@ -68,9 +71,10 @@ impl Conditions {
         self.0.get(name) == Some(&true)
     }
 
-    /// Whether the condition `name` holds. A name such as `1.31` holds for a task that goes `to` that minor or a later one.
-    pub(super) fn holds(&self, name: &str, to: Minor) -> bool {
-        parse_minor(name).map_or_else(|| self.is_set(name), |minor| to >= minor)
+    /// Whether the condition of `{if:NAME}` holds. A name such as `1.31` holds if the task goes to that minor or a later
+    /// one.
+    pub(super) fn holds_for_task(&self, name: &str, task_minor: Minor) -> bool {
+        parse_minor(name).map_or_else(|| self.is_set(name), |minor| task_minor >= minor)
     }
 }
 
@@ -87,7 +91,10 @@ mod tests {
     #[test]
     fn each_template_names_only_conditions_that_exist() {
         let inventory = inventory(cluster("v1.36.0", Vec::new(), Vec::new()));
-        let known = Conditions::of(&Cluster::new(&inventory, Direction::Up, None), &Plan::default());
+        let known = TemplateConditions::of(
+            &SimulatedCluster::new(&inventory, Direction::Up, None),
+            &Plan::default(),
+        );
         let word = regex_lite::Regex::new(r"\{(\w+):([^|}?]+)[|}]").unwrap();
         let mut used = 0;
         let folder = |name| std::fs::read_dir(format!("{}/src/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();

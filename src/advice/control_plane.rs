@@ -2,28 +2,31 @@
 
 use std::collections::BTreeSet;
 
-use super::cluster::Cluster;
+use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
-use super::hosts::Hosts;
+use super::hosts::CommandHosts;
 use super::model::{Subject, Task};
-use super::script::Script;
-use super::wait::Wait;
+use super::script::RunbookWriter;
+use super::wait::WaitCommands;
 use super::{etcd, k0s, kubeadm, procedure, quorum, release};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::selector;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
-use crate::platforms::{Back, Carried, Follows, Reach, Row, Spec, Upgrader, general};
+use crate::platforms::{
+    AutomaticUpgrades, FollowsControlPlane, NodeRollback, NodeUpgrader, PlatformSpec, TaskScope,
+    TaskTemplate, general,
+};
 
 /// The most pools that a note names.
 const MOST_POOL_NAMES: usize = 5;
 
 /// The tasks of a step that takes the control plane to another version (a hop), and the nodes that the step also replaces.
 /// The step is recorded in `cluster` as done.
-pub(super) fn hop_tasks(
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
+pub(super) fn control_plane_tasks_and_replaced_nodes(
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     step: &Step,
 ) -> (Vec<Task>, Vec<usize>) {
     let is_up = cluster.direction == Direction::Up;
@@ -45,41 +48,41 @@ pub(super) fn hop_tasks(
     };
     let mut draft = TaskDraft::new(row, Subject::ControlPlane, to);
     draft.is_vendors_choice = cluster.vendor_chooses_patch(None);
-    draft.words.push(("from", step.from.to_string()));
+    draft.placeholders.push(("from", step.from.to_string()));
     if let Some(note) = cluster.platform.if_skipping.filter(|_| to > step.from.next()) {
         draft.add_note(note, [("skipped", step.from.next().to_string())]);
     }
     let planned = cluster.indices_of(&step.nodes);
-    let moved = moved_nodes(cluster, step, &planned);
+    let moved = nodes_moving_with_control_plane(cluster, step, &planned);
     let is_own_row = is_up && !cluster.would_downgrade_control_plane(step.to);
-    draft.newest = newest_release_set_by(cluster, row, to).filter(|_| is_up);
+    draft.newest = newest_running_release_in_scope(cluster, row, to).filter(|_| is_up);
     let is_kubeadm = kubeadm::manages_control_plane(cluster);
     let servers = match cluster.direction {
-        Direction::Up if is_kubeadm => kubeadm::servers_in_order(cluster, step),
-        Direction::Up => servers_in_order(cluster, &moved),
+        Direction::Up if is_kubeadm => kubeadm::servers_in_upgrade_order(cluster, step),
+        Direction::Up => servers_in_upgrade_order(cluster, &moved),
         Direction::Down => Vec::new(),
     };
     if is_kubeadm && is_up {
-        kubeadm::note_by_hand(&mut draft, cluster, step.to);
+        kubeadm::note_why_upgrade_is_manual(&mut draft, cluster, step.to);
     }
-    procedure::add_platform_details_to_hop(&mut draft, cluster, script, step, &moved);
-    cluster.record_planned_move(&planned, step.to);
-    cluster.record_unplanned_move(&moved, step.to);
-    cluster.record_workload_move(&step.workloads, step.to);
-    if is_own_row && Spec::local(cluster.inventory).is_some() {
-        cluster.record_unplanned_kube_proxy_move(step.to);
+    procedure::add_platform_details_to_control_plane_task(&mut draft, cluster, script, step, &moved);
+    cluster.record_planned_node_version(&planned, step.to);
+    cluster.record_node_version_as_side_effect(&moved, step.to);
+    cluster.record_planned_workload_version(&step.workloads, step.to);
+    if is_own_row && PlatformSpec::of_local_cluster(cluster.inventory).is_some() {
+        cluster.record_kube_proxy_version_as_side_effect(step.to);
     }
     cluster.control_plane = to;
-    cluster.control_plane_lacks_patch &= !cluster.has_typed_patch(to);
+    cluster.control_plane_lacks_patch &= !cluster.target_is_patch_of(to);
     if is_up {
         add_platform_notes(&mut draft, cluster, script, step, &moved);
     }
     // The tasks of servers name their nodes, and wait for each.
     let is_awaited = |node: &usize| !cluster.node(*node).excluded && !servers.contains(node);
     let awaited: Vec<usize> = moved.iter().copied().filter(is_awaited).collect();
-    let mut wait = wait_for_hop(cluster, script, step, &awaited);
+    let mut wait = wait_for_control_plane_step(cluster, script, step, &awaited);
     if !is_up && !cluster.platform.is_managed {
-        wait.outlast_host_restart();
+        wait.add_settle_time_for_host_restart();
     }
     if !is_up {
         let hours = cluster.upgraders.iter().map(|it| it.rollback_hours);
@@ -90,20 +93,20 @@ pub(super) fn hop_tasks(
         vec![script.write_task_with_precautions(draft)]
     } else {
         let mut drafts = if is_kubeadm {
-            kubeadm::server_drafts(cluster, script, step, &servers, wait)
+            kubeadm::upgrade_task_per_server(cluster, script, step, &servers, wait)
         } else {
-            server_drafts(cluster, script, step, &servers, wait)
+            upgrade_task_per_server(cluster, script, step, &servers, wait)
         };
         // What is said of the whole step is said once, before its first command.
         if let Some(first) = drafts.first_mut() {
             first.warning = draft.warning;
             first.notes.extend(draft.notes);
-            first.words.extend(draft.words);
+            first.placeholders.extend(draft.placeholders);
         }
         if is_kubeadm {
             etcd::tasks_with_etcd_checks(
                 drafts,
-                kubeadm::skips_a_host(cluster, &servers),
+                kubeadm::leaves_out_an_apiserver_node(cluster, &servers),
                 cluster,
                 script,
                 (step.from, step.to),
@@ -116,130 +119,159 @@ pub(super) fn hop_tasks(
         }
     };
     // A step that only waits for the vendor's patch replaces nothing.
-    let acts = !(cluster.is_patching && row.reach == Reach::Nothing);
+    let acts = !(cluster.is_patching && row.reach == TaskScope::Nothing);
     let is_announced = |&node: &usize| acts && !(servers.contains(&node) && planned.contains(&node));
     (tasks, moved.into_iter().filter(is_announced).collect())
 }
 
-/// The highest release of the minor `to` that runs today on anything whose version this row sets.
-fn newest_release_set_by(cluster: &Cluster<'_>, row: &Row, to: Minor) -> Option<Release> {
-    let follows =
-        |&node: &usize| row.reach == Reach::AllNodes || cluster.upgrader(node).follows == Follows::Always;
+/// The highest release of the minor `to` that runs today on any component or node whose version the template's command
+/// sets.
+fn newest_running_release_in_scope(
+    cluster: &SimulatedCluster<'_>,
+    template: &TaskTemplate,
+    to: Minor,
+) -> Option<Release> {
+    let follows = |&node: &usize| {
+        template.reach == TaskScope::AllNodes || cluster.upgrader(node).follows == FollowsControlPlane::Always
+    };
     let nodes = cluster
-        .real_nodes()
+        .non_virtual_nodes()
         .filter(follows)
-        .flat_map(|node| cluster.releases_today(node));
+        .flat_map(|node| cluster.node_releases_today(node));
     release::newest_of_minor(cluster.control_plane_releases().chain(nodes), to)
 }
 
-/// The nodes that move in the hop: those of the plan, and those that the platform takes along.
-fn moved_nodes(cluster: &Cluster<'_>, step: &Step, planned: &[usize]) -> Vec<usize> {
-    let carried = Carried::of(cluster.inventory);
+/// The nodes that change their version in this control plane step: those that the plan lists, and those that the platform
+/// takes along.
+fn nodes_moving_with_control_plane(
+    cluster: &SimulatedCluster<'_>,
+    step: &Step,
+    planned_nodes: &[usize],
+) -> Vec<usize> {
+    let carried = AutomaticUpgrades::of(cluster.inventory);
     let follows = |node: usize| {
         let upgrader = cluster.upgrader(node);
         match (upgrader.follows, cluster.direction) {
             (follows, Direction::Down) => {
-                follows == Follows::Always && matches!(upgrader.back, Back::WithControlPlane { .. })
+                follows == FollowsControlPlane::Always
+                    && matches!(upgrader.back, NodeRollback::WithControlPlane { .. })
             }
-            (Follows::Always, _) => true,
-            (Follows::IfLevel, _) => carried.moves_node(cluster.node(node)),
-            (Follows::Maybe | Follows::Never, _) => upgrader.server.is_some() && cluster.is_server(node),
+            (FollowsControlPlane::Always, _) => true,
+            (FollowsControlPlane::IfLevel, _) => carried.upgrades_node_with_control_plane(cluster.node(node)),
+            (FollowsControlPlane::Maybe | FollowsControlPlane::Never, _) => {
+                upgrader.server.is_some() && cluster.is_server(node)
+            }
         }
     };
-    let own: BTreeSet<usize> = planned.iter().copied().collect();
-    let others = cluster.real_nodes();
-    let others =
-        others.filter(|&node| follows(node) && cluster.is_short_of(node, step.to) && !own.contains(&node));
-    planned.iter().copied().chain(others).collect()
+    let own: BTreeSet<usize> = planned_nodes.iter().copied().collect();
+    let others = cluster.non_virtual_nodes();
+    let others = others
+        .filter(|&node| follows(node) && cluster.node_has_not_reached(node, step.to) && !own.contains(&node));
+    planned_nodes.iter().copied().chain(others).collect()
 }
 
-/// The row with which the operator upgrades the servers one by one, as on k3s.
-fn server_row(cluster: &Cluster<'_>) -> Option<&'static Row> {
+/// The task template for upgrading control plane nodes one by one, if the platform does it that way, as k3s does.
+fn one_by_one_server_template(cluster: &SimulatedCluster<'_>) -> Option<&'static TaskTemplate> {
     let mut rows = cluster
         .platform
         .upgraders
         .iter()
         .filter_map(|upgrader| upgrader.server);
-    rows.find(|row| row.is_by_host())
+    rows.find(|row| row.runs_node_by_node())
 }
 
-/// The `moved` nodes that [`server_row`] upgrades one by one, in order; empty if one command does it all.
-fn servers_in_order(cluster: &Cluster<'_>, moved: &[usize]) -> Vec<usize> {
-    let has_apiserver = moved.iter().any(|&node| cluster.node(node).has_apiserver);
-    if server_row(cluster).is_none() || !has_apiserver {
+/// The `moved_nodes` of a control plane upgrade in the order in which the operator upgrades them one by one; empty if one
+/// command does it all.
+fn servers_in_upgrade_order(cluster: &SimulatedCluster<'_>, moved_nodes: &[usize]) -> Vec<usize> {
+    let has_apiserver = moved_nodes.iter().any(|&node| cluster.node(node).has_apiserver);
+    if one_by_one_server_template(cluster).is_none() || !has_apiserver {
         return Vec::new();
     }
     // The kubelet of a server with only etcd may not be newer than any kube-apiserver, so it goes last.
-    let mut servers = moved.to_vec();
+    let mut servers = moved_nodes.to_vec();
     servers.sort_by_key(|&node| {
         (
             !cluster.node(node).has_apiserver,
-            quorum::host_state(cluster, node),
+            quorum::control_plane_host_health(cluster, node),
             node,
         )
     });
     servers
 }
 
-/// One task for each server. The last one also has `wait_for_step`.
-fn server_drafts(
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
+/// One upgrade task for each of these control plane nodes. The last one also waits for the whole step (`wait_for_step`).
+fn upgrade_task_per_server(
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     step: &Step,
     servers: &[usize],
-    wait_for_step: Wait,
+    wait_for_step: WaitCommands,
 ) -> Vec<TaskDraft> {
-    let row = server_row(cluster).unwrap_or(&general::HOST);
+    let row = one_by_one_server_template(cluster).unwrap_or(&general::HOST);
     let mut wait_for_step = Some(wait_for_step);
     let drafts = servers.iter().enumerate().map(|(place, &node)| {
         let own = cluster.node(node);
-        let name = script.safe_name(&own.name);
+        let name = script.name_as_shell_word(&own.name);
         let mut draft = TaskDraft::new(row, Subject::Node(own.name.clone()), step.to);
-        let mut wait = Wait::default();
-        wait.add_condition(&format!("node/{name}"), cluster.awaited_release(step.to));
+        let mut wait = WaitCommands::default();
+        wait.add_condition(
+            &format!("node/{name}"),
+            cluster.control_plane_release_to_wait_for(step.to),
+        );
         wait.names_excluded_host = own.excluded;
         match wait_for_step.take_if(|_| place + 1 == servers.len()) {
             Some(wait_for_step) => wait.join(wait_for_step),
             None if own.has_apiserver => {
                 wait.add_condition(
                     &format!("control-plane,node/{name}"),
-                    cluster.awaited_release(step.to),
+                    cluster.control_plane_release_to_wait_for(step.to),
                 );
             }
             None => {}
         }
-        wait.outlast_host_restart();
+        wait.add_settle_time_for_host_restart();
         draft.wait_for(wait);
-        draft.hosts = Some(Hosts::One(name));
-        quorum::wait_for_other_hosts(&mut draft, (cluster, script), node, servers);
+        draft.hosts = Some(CommandHosts::One(name));
+        quorum::add_wait_for_other_control_plane_hosts(&mut draft, (cluster, script), node, servers);
         draft
     });
     drafts.collect()
 }
 
-/// The wait for all that a hop moves.
-fn wait_for_hop(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: &[usize]) -> Wait {
-    let mut wait = Wait::default();
-    wait.add_condition("control-plane", cluster.awaited_release(step.to));
-    wait.add_workloads((cluster, script), step);
-    let has_reached =
-        |node: usize| cluster.minor_of_node(node).is_some() && !cluster.is_short_of(node, step.to);
-    if !nodes.is_empty() && cluster.judged_nodes().all(has_reached) {
+/// The `kubectl skew wait` at the end of a control plane step: for the control plane, the DaemonSets that move with it, and
+/// these nodes.
+fn wait_for_control_plane_step(
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    step: &Step,
+    nodes: &[usize],
+) -> WaitCommands {
+    let mut wait = WaitCommands::default();
+    wait.add_condition(
+        "control-plane",
+        cluster.control_plane_release_to_wait_for(step.to),
+    );
+    wait.add_conditions_for_daemon_sets((cluster, script), step);
+    let has_reached = |node: usize| {
+        cluster.node_minor_after_steps(node).is_some() && !cluster.node_has_not_reached(node, step.to)
+    };
+    if !nodes.is_empty() && cluster.non_excluded_real_nodes().all(has_reached) {
         wait.nodes += nodes.len();
-        wait.add_condition("nodes", cluster.awaited_release(step.to));
+        wait.add_condition("nodes", cluster.control_plane_release_to_wait_for(step.to));
     } else {
-        wait.add_nodes((cluster, script), nodes, (step.from, step.to));
+        wait.add_conditions_for_nodes((cluster, script), nodes, (step.from, step.to));
     }
     wait
 }
 
-/// Adds what the platform and the upgraders say of this upgrade. `cluster` already shows its result.
+/// Adds the notes that the platform and its node upgrade tools have for this control plane upgrade. `cluster` already shows
+/// its result.
 fn add_platform_notes(
     draft: &mut TaskDraft,
-    cluster: &Cluster<'_>,
-    script: &mut Script,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     step: &Step,
-    moved: &[usize],
+    moved_nodes: &[usize],
 ) {
     draft.warning = cluster.distribution().server_warning;
     let own = cluster.platform.notes.iter();
@@ -247,31 +279,32 @@ fn add_platform_notes(
     draft.notes.extend(own.map(|(_, note)| note));
 
     for upgrader in &cluster.upgraders {
-        add_upgrader_note(draft, cluster, script, upgrader, moved);
+        note_effect_on_nodes_of_upgrader(draft, cluster, script, upgrader, moved_nodes);
     }
 }
 
-/// Adds the upgrader's note if the step has moved its nodes, or has left them behind.
-fn add_upgrader_note(
+/// Adds the note that says what a control plane upgrade means for the nodes of `upgrader`, if the step has upgraded some of
+/// them, or has left them behind.
+fn note_effect_on_nodes_of_upgrader(
     draft: &mut TaskDraft,
-    cluster: &Cluster<'_>,
-    script: &mut Script,
-    upgrader: &Upgrader,
-    moved: &[usize],
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    upgrader: &NodeUpgrader,
+    moved_nodes: &[usize],
 ) {
     let Some(note) = upgrader.with_control_plane else {
         return;
     };
     let mut nodes: Vec<usize> = match upgrader.follows {
-        Follows::Always | Follows::IfLevel => moved.to_vec(),
-        Follows::Never if cluster.is_patching => return,
-        Follows::Maybe | Follows::Never => cluster
-            .real_nodes()
-            .filter(|&node| cluster.is_short_of(node, draft.to))
+        FollowsControlPlane::Always | FollowsControlPlane::IfLevel => moved_nodes.to_vec(),
+        FollowsControlPlane::Never if cluster.is_patching => return,
+        FollowsControlPlane::Maybe | FollowsControlPlane::Never => cluster
+            .non_virtual_nodes()
+            .filter(|&node| cluster.node_has_not_reached(node, draft.to))
             .collect(),
     };
     nodes.retain(|&node| cluster.upgrader(node) == upgrader);
-    let name_for_no_pool = selector::name_for_no_pool(&cluster.inventory.nodes);
+    let name_for_no_pool = selector::pool_name_for_unpooled_nodes(&cluster.inventory.nodes);
     let pools: BTreeSet<&str> = (cluster.split_by_pool(&nodes).iter())
         .map(|own| cluster.node(own[0]).pool.as_deref().unwrap_or(name_for_no_pool))
         .collect();
@@ -280,7 +313,7 @@ fn add_upgrader_note(
     }
     let names = pools.iter().take(MOST_POOL_NAMES);
     let names: Vec<String> = names
-        .map(|pool| format!("`{}`", script.safe_name(pool)))
+        .map(|pool| format!("`{}`", script.name_as_shell_word(pool)))
         .collect();
     let more = if pools.len() > MOST_POOL_NAMES {
         " and its other pools"
@@ -289,18 +322,23 @@ fn add_upgrader_note(
     };
     draft.notes.push(note);
     // Each upgrader has its own word, because a step may have the notes of several.
-    draft.words.push((upgrader.name, names.join(", ") + more));
+    draft.placeholders.push((upgrader.name, names.join(", ") + more));
 }
 
-/// The tasks of a step that moves a single component or the emulated version, or finishes an interrupted step.
-pub(super) fn component_tasks(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Vec<Task> {
+/// The tasks of a step that changes the version of a single component or the emulated version, or finishes an interrupted
+/// control plane upgrade.
+pub(super) fn single_component_step_tasks(
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    step: &Step,
+) -> Vec<Task> {
     let is_own =
         step.kind != StepKind::Emulation && step.component != Some(Component::CloudControllerManager);
     let is_kubeadm = is_own && kubeadm::manages_control_plane(cluster);
     let repairs = is_own && cluster.direction == Direction::Up;
     let is_repaired = repairs && cluster.repaired >= Some(step.to);
     let instead_of_repeating = repairs
-        .then(|| k0s::row_if_repeating_skips(cluster, step.to))
+        .then(|| k0s::kube_proxy_template_if_apply_skips_minor(cluster, step.to))
         .flatten();
     if repairs
         && !is_repaired
@@ -331,28 +369,32 @@ pub(super) fn component_tasks(cluster: &mut Cluster<'_>, script: &mut Script, st
     }
     draft.is_vendors_choice = cluster.vendor_chooses_patch(None);
     let component = name.unwrap_or("kube-controller-manager and kube-scheduler");
-    draft.words.push(("component", component.to_owned()));
-    let mut wait = Wait::default();
-    cluster.record_workload_move(&step.workloads, step.to);
+    draft.placeholders.push(("component", component.to_owned()));
+    let mut wait = WaitCommands::default();
+    cluster.record_planned_workload_version(&step.workloads, step.to);
     if step.kind == StepKind::KubeProxy {
-        wait.add_workloads((cluster, script), step);
+        wait.add_conditions_for_daemon_sets((cluster, script), step);
         if wait.is_empty() {
-            wait.add_kube_proxies((cluster, script), &cluster.indices_of(&step.nodes), step.to);
+            wait.add_conditions_for_kube_proxies(
+                (cluster, script),
+                &cluster.indices_of(&step.nodes),
+                step.to,
+            );
         }
     } else {
         let release = if is_own {
-            cluster.awaited_release(step.to)
+            cluster.control_plane_release_to_wait_for(step.to)
         } else {
             step.to.into()
         };
         wait.add_condition(name.unwrap_or("control-plane"), release);
     }
     if is_kubeadm && !repairs {
-        wait.outlast_host_restart();
+        wait.add_settle_time_for_host_restart();
     }
     draft.wait_for(wait);
     if is_kubeadm && repairs && !is_repaired {
-        kubeadm::note_by_hand(&mut draft, cluster, step.to);
+        kubeadm::note_why_upgrade_is_manual(&mut draft, cluster, step.to);
     }
     if step.kind == StepKind::Emulation {
         cluster.control_plane = step.to;
@@ -360,26 +402,30 @@ pub(super) fn component_tasks(cluster: &mut Cluster<'_>, script: &mut Script, st
     vec![script.write_task_with_precautions(draft)]
 }
 
-/// The tasks that finish a control plane step by the command that began it, which moves both managers and kube-proxy;
-/// `None` if the platform has no such command, or it would take something back.
+/// The tasks that finish an interrupted control plane upgrade by repeating its command, which upgrades
+/// kube-controller-manager, kube-scheduler and kube-proxy. `None` if the platform has no such command, or it would
+/// downgrade something.
 fn repeat_interrupted_upgrade(
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     step: &Step,
 ) -> Option<Vec<Task>> {
-    let mut wait = Wait::default();
+    let mut wait = WaitCommands::default();
     // The command does not move a cloud-controller-manager.
     let instances = cluster.inventory.instances.iter();
     for instance in instances.filter(|it| it.judged && it.component != Component::CloudControllerManager) {
-        wait.add_condition(instance.component.name(), cluster.awaited_release(step.to));
+        wait.add_condition(
+            instance.component.name(),
+            cluster.control_plane_release_to_wait_for(step.to),
+        );
     }
-    wait.add_workloads((cluster, script), step);
+    wait.add_conditions_for_daemon_sets((cluster, script), step);
     let tasks = if kubeadm::manages_control_plane(cluster) {
-        let servers = Some(kubeadm::servers_in_order(cluster, step)).filter(|it| !it.is_empty())?;
-        let drafts = kubeadm::server_drafts(cluster, script, step, &servers, wait);
+        let servers = Some(kubeadm::servers_in_upgrade_order(cluster, step)).filter(|it| !it.is_empty())?;
+        let drafts = kubeadm::upgrade_task_per_server(cluster, script, step, &servers, wait);
         etcd::tasks_with_etcd_checks(
             drafts,
-            kubeadm::skips_a_host(cluster, &servers),
+            kubeadm::leaves_out_an_apiserver_node(cluster, &servers),
             cluster,
             script,
             (step.from, step.to),
@@ -387,16 +433,19 @@ fn repeat_interrupted_upgrade(
     } else if cluster.platform.habits.sets_one_version && !cluster.would_downgrade_control_plane(step.to) {
         let row = cluster.platform.control_plane;
         let mut draft = TaskDraft::new(row, Subject::ControlPlane, step.to);
-        draft.newest = newest_release_set_by(cluster, row, step.to);
-        procedure::add_platform_details_to_repeated_hop(&mut draft, cluster, script);
-        cluster.record_unplanned_move(&moved_nodes(cluster, step, &[]), step.to);
+        draft.newest = newest_running_release_in_scope(cluster, row, step.to);
+        procedure::add_platform_details_to_repeated_upgrade(&mut draft, cluster, script);
+        cluster.record_node_version_as_side_effect(
+            &nodes_moving_with_control_plane(cluster, step, &[]),
+            step.to,
+        );
         draft.wait_for(wait);
         vec![script.write_task_with_precautions(draft)]
     } else {
         return None;
     };
-    cluster.record_workload_move(&step.workloads, step.to);
+    cluster.record_planned_workload_version(&step.workloads, step.to);
     cluster.repaired = Some(step.to);
-    cluster.control_plane_lacks_patch &= !cluster.has_typed_patch(step.to);
+    cluster.control_plane_lacks_patch &= !cluster.target_is_patch_of(step.to);
     Some(tasks)
 }

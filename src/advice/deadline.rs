@@ -3,42 +3,48 @@
 
 use std::collections::BTreeSet;
 
-use super::cluster::Cluster;
+use super::cluster::SimulatedCluster;
 use super::model::PoolMove;
 use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
-use crate::plan::rest::Rest;
+use crate::plan::rest::TargetProgress;
 use crate::plan::steps::{Plan, Reason, Step, StepKind};
-use crate::platforms::Carried;
+use crate::platforms::AutomaticUpgrades;
 use crate::policy::rules::{self, Rule};
 use crate::policy::skew_policy::Policy;
 
-/// A step with the rest of its plan, from which the deadlines of its pools follow.
+/// A step with the rest of its plan. From these follows each pool's deadline: the control plane upgrade before which it
+/// must be upgraded.
 #[derive(Clone, Copy)]
-pub(super) struct Deadlines<'a> {
+pub(super) struct StepDeadlines<'a> {
     pub(super) plan: &'a Plan,
-    pub(super) rest: &'a Rest,
+    pub(super) rest: &'a TargetProgress,
     pub(super) policy: &'a Policy,
     pub(super) step: &'a Step,
     /// The steps of the plan after `step`.
     pub(super) later: &'a [Step],
-    /// The newest kube-apiserver at the time of the step.
+    /// The minor of the newest kube-apiserver at the time of the step.
     pub(super) newest: Minor,
 }
 
-/// The distinct versions among some nodes.
+/// The distinct minors of the kubelets and kube-proxies on some nodes.
 #[derive(Default)]
-struct Versions<'a> {
-    /// The minor and the component of each kubelet or kube-proxy that the step moves.
+struct KubeletAndProxyMinors<'a> {
+    /// The minor before the step, and the component, of each kubelet or kube-proxy whose version the step changes.
     moving: BTreeSet<(Minor, Component)>,
     /// The minor of each kubelet, that of a kube-proxy on the same node, and that kube-proxy's workload.
     pairs: BTreeSet<(Minor, Minor, Option<&'a Workload>)>,
 }
 
-impl Deadlines<'_> {
-    /// The versions, the reason and the deadline for these nodes of one pool. `cluster` shows them before their move.
-    pub(super) fn pool_move(&self, cluster: &Cluster<'_>, nodes: &[usize]) -> PoolMove {
+impl StepDeadlines<'_> {
+    /// The upgrade of these nodes of one pool: their versions, why they move, and before which control plane upgrade.
+    /// `cluster` shows them before the step.
+    pub(super) fn pool_upgrade_with_deadline(
+        &self,
+        cluster: &SimulatedCluster<'_>,
+        nodes: &[usize],
+    ) -> PoolMove {
         let step = self.step;
         let versions = self.distinct_versions(cluster, nodes);
         let of = |component| {
@@ -55,7 +61,7 @@ impl Deadlines<'_> {
         } else {
             step.to
         };
-        let (reason, needed_before) = self.reason_and_deadline(cluster, nodes, &versions);
+        let (reason, needed_before) = self.reason_and_minor_needed_before(cluster, nodes, &versions);
         PoolMove {
             pool: cluster.shared_pool_summary(nodes),
             lowest: minors.first().copied().unwrap_or(unmoved),
@@ -64,19 +70,24 @@ impl Deadlines<'_> {
             reason,
             needed_before,
             has_servers: nodes.iter().any(|&node| cluster.is_server(node)),
-            patch: cluster.patch_range(nodes.iter().flat_map(|&node| cluster.releases_today(node))),
+            patch: cluster
+                .range_below_target_patch(nodes.iter().flat_map(|&node| cluster.node_releases_today(node))),
         }
     }
 
-    fn distinct_versions<'c>(&self, cluster: &'c Cluster<'_>, nodes: &[usize]) -> Versions<'c> {
+    fn distinct_versions<'c>(
+        &self,
+        cluster: &'c SimulatedCluster<'_>,
+        nodes: &[usize],
+    ) -> KubeletAndProxyMinors<'c> {
         let is_update = self.step.kind == StepKind::KubeProxy;
-        let mut versions = Versions::default();
+        let mut versions = KubeletAndProxyMinors::default();
         for &node in nodes {
-            let kubelet = cluster.planned_kubelet(node);
+            let kubelet = cluster.kubelet_minor_after_planned_steps(node);
             if let Some(kubelet) = kubelet.filter(|_| !is_update) {
                 versions.moving.insert((kubelet, Component::Kubelet));
             }
-            for (workload, proxy) in cluster.planned_kube_proxies(node) {
+            for (workload, proxy) in cluster.kube_proxies_after_planned_steps(node) {
                 let moves = workload.map_or(!is_update, |own| is_update && self.step.workloads.contains(own));
                 if moves {
                     versions.moving.insert((proxy, Component::KubeProxy));
@@ -89,11 +100,11 @@ impl Deadlines<'_> {
         versions
     }
 
-    fn reason_and_deadline(
+    fn reason_and_minor_needed_before(
         &self,
-        cluster: &Cluster<'_>,
+        cluster: &SimulatedCluster<'_>,
         nodes: &[usize],
-        versions: &Versions<'_>,
+        versions: &KubeletAndProxyMinors<'_>,
     ) -> (Reason, Option<Minor>) {
         let step = self.step;
         match step.reason {
@@ -106,31 +117,34 @@ impl Deadlines<'_> {
         let blocked = self
             .later
             .iter()
-            .find_map(|later| self.why_blocked(later, versions));
+            .find_map(|later| self.why_versions_would_block_step(later, versions));
         // The pods of a workload move together, so each pool has the workload's deadline.
         let is_shared = step.kind == StepKind::KubeProxy;
-        let shared = is_shared.then(|| self.hop_that_waits_for(&step.reason)).flatten();
+        let shared = is_shared
+            .then(|| self.control_plane_minor_that_waits_for(&step.reason))
+            .flatten();
         let own = blocked
             .as_ref()
-            .and_then(|reason| self.hop_that_waits_for(reason));
+            .and_then(|reason| self.control_plane_minor_that_waits_for(reason));
         let needed_before = shared.or(own);
         if nodes.len() == step.nodes.len() || shared.is_some() {
             return (
                 step.reason.clone(),
-                self.hop_that_waits_for(&step.reason).or(needed_before),
+                self.control_plane_minor_that_waits_for(&step.reason)
+                    .or(needed_before),
             );
         }
         let mended = self.rule_broken_today(cluster, versions);
         let reason = mended.map(|rule| Reason::MendToday { rule }).or(blocked);
         let reason = reason.or_else(|| is_shared.then(|| step.reason.clone()));
         (
-            reason.unwrap_or_else(|| self.reason_without_deadline(cluster, nodes)),
+            reason.unwrap_or_else(|| self.upgrade_reason_without_deadline(cluster, nodes)),
             needed_before,
         )
     }
 
-    /// The first upgrade of the control plane that has to wait for something with this reason.
-    fn hop_that_waits_for(&self, reason: &Reason) -> Option<Minor> {
+    /// The minor of the first control plane upgrade that must wait until a step with this reason is done.
+    fn control_plane_minor_that_waits_for(&self, reason: &Reason) -> Option<Minor> {
         match *reason {
             Reason::BeforeHop { hop, .. } => Some(hop),
             Reason::MakesWay { step } => {
@@ -143,7 +157,11 @@ impl Deadlines<'_> {
         }
     }
 
-    fn rule_broken_today(&self, cluster: &Cluster<'_>, versions: &Versions<'_>) -> Option<&'static Rule> {
+    fn rule_broken_today(
+        &self,
+        cluster: &SimulatedCluster<'_>,
+        versions: &KubeletAndProxyMinors<'_>,
+    ) -> Option<&'static Rule> {
         if !matches!(self.step.reason, Reason::MendToday { .. }) {
             return None;
         }
@@ -153,17 +171,22 @@ impl Deadlines<'_> {
             match component {
                 Component::Kubelet => is_behind.then_some(&rules::behind::KUBELET),
                 _ if is_behind => Some(&rules::behind::KUBE_PROXY),
-                _ => (policy.is_newer(component, minor, cluster.control_plane))
+                _ => (policy.is_too_new_for_apiserver(component, minor, cluster.control_plane))
                     .then_some(&rules::newer::KUBE_PROXY),
             }
         });
         let mut pairs = versions.pairs.iter();
-        let is_apart = pairs.any(|&(kubelet, proxy, _)| policy.is_pair_apart(proxy, kubelet));
+        let is_apart =
+            pairs.any(|&(kubelet, proxy, _)| policy.is_kube_proxy_too_far_from_kubelet(proxy, kubelet));
         single.or(is_apart.then_some(&rules::apart::KUBE_PROXY_KUBELET))
     }
 
-    /// Why the `later` step could not be done if these versions stayed.
-    fn why_blocked(&self, later: &Step, versions: &Versions<'_>) -> Option<Reason> {
+    /// Why the `later` step could not be done if the kubelets and kube-proxies kept these versions. `None` if it could.
+    fn why_versions_would_block_step(
+        &self,
+        later: &Step,
+        versions: &KubeletAndProxyMinors<'_>,
+    ) -> Option<Reason> {
         let (policy, hop) = (self.policy, later.to);
         let is_raising = matches!(later.reason, Reason::Target { .. });
         let mut moving = versions.moving.iter().filter(|_| is_raising);
@@ -186,7 +209,8 @@ impl Deadlines<'_> {
             .iter()
             .filter(|_| self.step.kind == StepKind::Kubelets);
         let &(kubelet, ..) = pairs.find(|&&(kubelet, _, workload)| {
-            workload.is_some_and(|own| later.workloads.contains(own)) && policy.is_pair_apart(hop, kubelet)
+            workload.is_some_and(|own| later.workloads.contains(own))
+                && policy.is_kube_proxy_too_far_from_kubelet(hop, kubelet)
         })?;
         Some(match later.kind {
             StepKind::Hop => Reason::BeforeHop {
@@ -194,14 +218,14 @@ impl Deadlines<'_> {
                 hop,
                 component: Component::Kubelet,
                 minor: kubelet,
-                limit: policy.pair_limit(hop, kubelet).older,
+                limit: policy.kube_proxy_kubelet_skew_limit(hop, kubelet).older,
             },
             _ => Reason::MakesWay { step: later.number },
         })
     }
 
-    /// The reason for nodes that no later step has to wait for.
-    fn reason_without_deadline(&self, cluster: &Cluster<'_>, nodes: &[usize]) -> Reason {
+    /// Why these nodes are upgraded, if no later step has to wait for them.
+    fn upgrade_reason_without_deadline(&self, cluster: &SimulatedCluster<'_>, nodes: &[usize]) -> Reason {
         let target = self.plan.steps.iter().map(|step| step.to).max();
         if let Some(target) = target.filter(|_| self.plan.finish_nodes) {
             return Reason::FinishNodes { target };
@@ -212,13 +236,13 @@ impl Deadlines<'_> {
             .iter()
             .filter(|later| later.kind != StepKind::KubeProxy);
         let again = later.find(|later| name.is_some_and(|name| later.nodes.contains(name)));
-        let carried = Carried::of(cluster.inventory);
+        let carried = AutomaticUpgrades::of(cluster.inventory);
         let own = || nodes.iter().map(|&node| cluster.node(node));
         match again {
             Some(later) => Reason::MakesWay { step: later.number },
-            _ if own().any(|node| carried.is_part_of_step(node)) => Reason::FinishHop,
+            _ if own().any(|node| carried.control_plane_step_includes_node(node)) => Reason::FinishHop,
             // They only move with the rest of their pool.
-            _ if !own().any(|node| self.rest.goal_includes_node(&node.name)) => Reason::Target {
+            _ if !own().any(|node| self.rest.must_node_reach_target(&node.name)) => Reason::Target {
                 target: self.rest.goal.minor(),
             },
             _ => Reason::Rollout,

@@ -1,15 +1,15 @@
 //! A task as values: its row, its notes, its hosts and its wait. `script` writes its text.
 
-use super::hosts::{Hosts, Packages};
+use super::hosts::{CommandHosts, PackageManager};
 use super::model::{PoolMove, Subject};
-use super::wait::Wait;
+use super::wait::WaitCommands;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
-use crate::platforms::{Precautions, Purpose, Row, general};
+use crate::platforms::{Precautions, TaskPurpose, TaskTemplate, general};
 
 /// Whether a block that drains a host also uncordons it.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Uncordons {
+pub(super) enum UncordonAfterDrain {
     Always,
     Never,
     /// Only if the host was schedulable just before its drain.
@@ -18,46 +18,49 @@ pub(super) enum Uncordons {
 
 /// A task before its text is written.
 pub(super) struct TaskDraft {
-    pub(super) row: &'static Row,
+    pub(super) template: &'static TaskTemplate,
     pub(super) subject: Subject,
     pub(super) moves: Option<PoolMove>,
     pub(super) to: Minor,
-    /// The precautions of the row, or those of another command that the notes name.
+    /// The warnings, previews and follow-up of the template's command, or those of another command that the notes name.
     pub(super) precautions: &'static Precautions,
-    /// Warnings above the row's text, besides those in `precautions`.
+    /// Warnings above the template's text, besides those in `precautions`.
     pub(super) warning: &'static str,
-    /// More instructions, after those at the beginning of the row.
+    /// More instructions, which follow the leading instructions of the template and precede its commands.
     pub(super) notes: Vec<&'static str>,
-    /// More lines after those of the row.
+    /// More template lines, which follow the template's own.
     pub(super) ending: &'static str,
-    /// The values of the words that only this task has.
-    pub(super) words: Vec<(&'static str, String)>,
-    pub(super) hosts: Option<Hosts>,
-    pub(super) packages: Option<Packages>,
-    pub(super) uncordons: Uncordons,
-    /// The highest version of the minor `to` among all that the task's command sets, which the command must not lower.
+    /// The name and value of each `{placeholder}` that only this task has.
+    pub(super) placeholders: Vec<(&'static str, String)>,
+    pub(super) hosts: Option<CommandHosts>,
+    pub(super) packages: Option<PackageManager>,
+    pub(super) uncordons: UncordonAfterDrain,
+    /// The highest release of the minor `to` that runs today on anything that the task's command sets. The command must not
+    /// downgrade it.
     pub(super) newest: Option<Release>,
-    /// Whether a typed patch does not concern the task, as with an add-on.
+    /// Whether the task ignores the patch that `--target` names, as for an add-on.
     pub(super) is_by_minor: bool,
     /// Whether only the vendor can choose the patch of the task's subject.
     pub(super) is_vendors_choice: bool,
-    /// The wait for all that the task moves.
-    pub(super) wait: Wait,
-    /// The wait until the other control-plane hosts run, before a block touches its own host.
-    pub(super) others_run: Wait,
-    /// The row of a checkbox that stands between the task's previews and the task.
-    pub(super) preparation: Option<&'static Row>,
-    /// The hosts on which the task's previews run, or `None` if no host can show a preview.
-    pub(super) previewed: Option<Hosts>,
+    /// The `kubectl skew wait` for all nodes and components whose version the task changes.
+    pub(super) wait: WaitCommands,
+    /// The `kubectl skew wait` that checks that the other control plane nodes run, before the commands touch this task's
+    /// node.
+    pub(super) others_run: WaitCommands,
+    /// The template of a preparing checkbox, such as a switch of the package repository, between the task's previews and
+    /// the task.
+    pub(super) preparation: Option<&'static TaskTemplate>,
+    /// The nodes on which the task's previews, such as `kubeadm upgrade diff`, run. `None` if no node can show one.
+    pub(super) previewed: Option<CommandHosts>,
 }
 
 impl TaskDraft {
-    pub(super) fn new(row: &'static Row, subject: Subject, to: Minor) -> Self {
+    pub(super) fn new(template: &'static TaskTemplate, subject: Subject, to: Minor) -> Self {
         Self {
-            row,
-            precautions: row.precautions,
+            template,
+            precautions: template.precautions,
             newest: None,
-            is_by_minor: row.purpose == Purpose::Uncordon || subject == Subject::Cluster,
+            is_by_minor: template.purpose == TaskPurpose::Uncordon || subject == Subject::Cluster,
             is_vendors_choice: false,
             subject,
             moves: None,
@@ -65,28 +68,28 @@ impl TaskDraft {
             warning: "",
             notes: Vec::new(),
             ending: "",
-            words: Vec::new(),
+            placeholders: Vec::new(),
             hosts: None,
             packages: None,
-            uncordons: Uncordons::Always,
-            wait: Wait::default(),
-            others_run: Wait::default(),
+            uncordons: UncordonAfterDrain::Always,
+            wait: WaitCommands::default(),
+            others_run: WaitCommands::default(),
             preparation: None,
             previewed: None,
         }
     }
 
-    /// A draft of `row` with the words of this one, for a checkbox before or after it.
-    pub(super) fn companion_with_same_placeholders(&self, row: &'static Row) -> Self {
+    /// A draft of another template with the placeholder values of this one, for a checkbox before or after it.
+    pub(super) fn draft_with_same_placeholders(&self, other_template: &'static TaskTemplate) -> Self {
         Self {
-            words: self.words.clone(),
+            placeholders: self.placeholders.clone(),
             newest: self.newest,
             hosts: self.previewed.clone(),
-            ..Self::new(row, Subject::ControlPlane, self.to)
+            ..Self::new(other_template, Subject::ControlPlane, self.to)
         }
     }
 
-    pub(super) fn wait_for(&mut self, wait: Wait) {
+    pub(super) fn wait_for(&mut self, wait: WaitCommands) {
         if wait.may_end_early {
             self.notes.push(general::WAIT_MAY_END_EARLY);
         } else if let Some(release) = wait.of_others {
@@ -95,13 +98,13 @@ impl TaskDraft {
         self.wait = wait;
     }
 
-    /// Adds a note and the values of its words.
+    /// Adds a note to the task's instructions, with the values of the note's placeholders.
     pub(super) fn add_note<const N: usize>(
         &mut self,
         note: &'static str,
-        words: [(&'static str, String); N],
+        placeholders: [(&'static str, String); N],
     ) {
         self.notes.push(note);
-        self.words.extend(words);
+        self.placeholders.extend(placeholders);
     }
 }

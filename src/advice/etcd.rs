@@ -3,44 +3,46 @@
 
 use std::collections::BTreeSet;
 
-use super::cluster::Cluster;
+use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
 use super::kubeadm;
 use super::model::{Subject, Task};
-use super::script::Script;
+use super::script::RunbookWriter;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Node};
 use crate::platforms::kubeadm_etcd::{
-    CHOICE, EXPERIMENTAL_FLAGS, MEMBERS, PATCH_BEFORE, PATCH_BY_TAG, PATCH_FIRST, REMOVE_TAG, STEPS, Step,
+    CHOICE, EXPERIMENTAL_FLAGS, KubeadmEtcdUpgrade, MEMBERS, PATCH_BEFORE, PATCH_BY_TAG, PATCH_FIRST,
+    REMOVE_TAG, STEPS,
 };
-use crate::platforms::{EtcdUpgrade, Row};
+use crate::platforms::{EtcdUpgrade, TaskTemplate};
 
 /// How the members of etcd can get the patch that a step needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum EtcdPatchBy {
-    /// By the image tag, and an upgrade to this minor, which all hosts run just before the step.
+    /// Set `etcd.local.imageTag`, and run `kubeadm upgrade` for this minor, which all control plane nodes run just before
+    /// the step.
     TagBefore(Minor),
-    /// By the image tag, in the step itself.
+    /// Set `etcd.local.imageTag`, so that the step's own `kubeadm upgrade` installs the patch.
     TagInStep,
-    /// By hand, as etcd's manual describes it, because this kubeadm may not start the older etcd.
+    /// Patch etcd by hand, as its manual describes, because kubeadm of this minor may not start the older etcd.
     Hand(Minor),
-    /// By the play of Kubespray for this minor, which runs just before the step.
+    /// Run Kubespray's playbook for this minor, which the cluster runs just before the step.
     Kubespray(Minor),
 }
 
-/// The upgrades of etcd that a step brings while a member may lack the patch that must come first, each with the way to get
-/// that patch.
+/// The minor upgrades of etcd in a step for which a member may lack the required patch of its current minor, each with the
+/// way to install that patch.
 pub(crate) type EtcdPatches = Vec<(&'static EtcdUpgrade, EtcdPatchBy)>;
 
-/// The tasks of the `hosts` that run `kubeadm upgrade` from one minor to another, with the checkboxes for etcd before and
-/// after them.
+/// Writes the tasks that run `kubeadm upgrade` on each control plane node (`host_drafts`), with the checkboxes for etcd's
+/// version before and after them.
 pub(super) fn tasks_with_etcd_checks(
-    hosts: Vec<TaskDraft>,
-    skips_a_host: bool,
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
+    host_drafts: Vec<TaskDraft>,
+    step_omits_control_plane_node: bool,
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     (from, to): (Minor, Minor),
 ) -> Vec<Task> {
     let earlier = cluster.last_kubeadm.replace(to);
@@ -50,15 +52,15 @@ pub(super) fn tasks_with_etcd_checks(
         .filter(|it| it.is_installed_by(Some(to)) && !it.is_installed_by(earlier))
     {
         let takes_tag = step.can_keep_older_etcd(to);
-        let may_have_tag = if may_lack_patch(cluster, step) {
-            let mut preview = etcd_draft(step.preview, step, to);
-            let by = match minor_of_all_hosts(cluster).map(|today| today.max(from)) {
+        let may_have_tag = if etcd_may_lack_required_patch(cluster, step) {
+            let mut preview = etcd_checkbox_draft(step.preview, step, to);
+            let by = match uniform_control_plane_minor(cluster).map(|today| today.max(from)) {
                 Some(before) if step.can_keep_older_etcd(before) => EtcdPatchBy::TagBefore(before),
                 _ if takes_tag => EtcdPatchBy::TagInStep,
                 _ => EtcdPatchBy::Hand(to),
             };
             if let EtcdPatchBy::TagBefore(minor) = by
-                && is_seen_to_lack_patch(cluster, step)
+                && etcd_is_known_to_lack_required_patch(cluster, step)
             {
                 preview.add_note(PATCH_BEFORE, [("before", minor.to_string())]);
             }
@@ -67,53 +69,64 @@ pub(super) fn tasks_with_etcd_checks(
                 .push(if takes_tag { PATCH_BY_TAG } else { PATCH_FIRST });
             let has_choice = takes_tag || preview.notes.len() > 1;
             preview
-                .words
+                .placeholders
                 .push(("choice", if has_choice { CHOICE } else { "" }.to_owned()));
             cluster.etcd_patches.push((step.upgrade, by));
             before.push(preview);
             takes_tag
         } else if step.is_installed_by(oldest_apiserver_minor(cluster)) {
             // Without the tag of the earlier upgrade, only the hosts of this step would get the next minor of etcd.
-            cluster.keeps_etcd_tag = runs_older_etcd_minor(cluster, step) && skips_a_host && takes_tag;
+            cluster.keeps_etcd_tag =
+                etcd_member_still_needs_upgrade(cluster, step) && step_omits_control_plane_node && takes_tag;
             cluster.keeps_etcd_tag
         } else {
-            runs_older_etcd_minor(cluster, step)
+            etcd_member_still_needs_upgrade(cluster, step)
         };
-        after = may_have_tag.then(|| etcd_draft(&REMOVE_TAG, step, to)).or(after);
+        after = may_have_tag
+            .then(|| etcd_checkbox_draft(&REMOVE_TAG, step, to))
+            .or(after);
     }
     // A remedy for etcd runs `kubeadm upgrade` too, so what that command needs comes first.
-    let mut tasks = hosts.first().map_or_default(|first| script.new_previews(first));
-    let all = before.into_iter().chain(hosts).chain(after);
+    let mut tasks = host_drafts
+        .first()
+        .map_or_default(|first| script.previews_not_yet_written(first));
+    let all = before.into_iter().chain(host_drafts).chain(after);
     tasks.extend(all.map(|draft| script.write_task_with_precautions(draft)));
     tasks
 }
 
-/// The checkbox for the tag of an earlier upgrade, unless a step still needs that tag. `cluster` shows the end of the plan.
-pub(super) fn leftover_tag_task(cluster: &Cluster<'_>, script: &mut Script) -> Option<Task> {
+/// The checkbox that removes the `etcd.local.imageTag` of an earlier upgrade, unless a step still needs that tag. `cluster`
+/// shows the end of the plan.
+pub(super) fn remove_leftover_etcd_image_tag_task(
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+) -> Option<Task> {
     let step = STEPS
         .iter()
         .rfind(|it| it.is_installed_by(oldest_apiserver_minor(cluster)))?;
-    let is_in_step =
-        cluster.keeps_etcd_tag || cluster.last_kubeadm.is_some() && may_lack_patch(cluster, step);
-    (kubeadm::manages_control_plane(cluster) && runs_older_etcd_minor(cluster, step) && !is_in_step)
-        .then(|| script.write_task_with_precautions(etcd_draft(&REMOVE_TAG, step, cluster.control_plane)))
+    let is_in_step = cluster.keeps_etcd_tag
+        || cluster.last_kubeadm.is_some() && etcd_may_lack_required_patch(cluster, step);
+    (kubeadm::manages_control_plane(cluster) && etcd_member_still_needs_upgrade(cluster, step) && !is_in_step)
+        .then(|| {
+            script.write_task_with_precautions(etcd_checkbox_draft(&REMOVE_TAG, step, cluster.control_plane))
+        })
 }
 
 /// The check for etcd's experimental flags, if kubeadm takes the control plane `to` a minor whose etcd refuses them.
-pub(super) fn experimental_flags_check(cluster: &Cluster<'_>, to: Minor) -> Option<&'static str> {
+pub(super) fn experimental_flags_check(cluster: &SimulatedCluster<'_>, to: Minor) -> Option<&'static str> {
     (kubeadm::manages_control_plane(cluster) && to.number() >= EXPERIMENTAL_FLAGS.minor)
         .then_some(EXPERIMENTAL_FLAGS.text)
 }
 
 /// The conditions about etcd that templates may name, on any platform, each with whether it holds.
-pub(super) fn template_conditions(cluster: &Cluster<'_>) -> [(&'static str, bool); 6] {
+pub(super) fn template_conditions(cluster: &SimulatedCluster<'_>) -> [(&'static str, bool); 6] {
     let (inventory, pods) = (cluster.inventory, &cluster.inventory.details.static_pods);
     let oldest = pods
-        .oldest_etcd()
+        .oldest_etcd_version()
         .filter(|_| pods.shows_all_etcd_versions(inventory));
     let [for_3_6, for_3_7] = STEPS.each_ref().map(|step| oldest >= Some(&step.upgrade.needs));
     let hosts = cluster
-        .real_nodes()
+        .non_virtual_nodes()
         .filter(|&node| cluster.is_server(node))
         .count();
     [
@@ -138,12 +151,13 @@ pub(super) fn template_conditions(cluster: &Cluster<'_>) -> [(&'static str, bool
 }
 
 /// The minor of the oldest kube-apiserver today, which is the minor of kubeadm that has run on every host.
-fn oldest_apiserver_minor(cluster: &Cluster<'_>) -> Option<Minor> {
+fn oldest_apiserver_minor(cluster: &SimulatedCluster<'_>) -> Option<Minor> {
     Apiservers::of(cluster.inventory).map(|it| it.lo)
 }
 
-/// The minor of the control plane today, if every host shows it and no other. Otherwise an upgrade to it could take one back.
-fn minor_of_all_hosts(cluster: &Cluster<'_>) -> Option<Minor> {
+/// The minor of the control plane today, if every control plane node shows it and no other. Otherwise `kubeadm upgrade` to
+/// it could downgrade one of them.
+fn uniform_control_plane_minor(cluster: &SimulatedCluster<'_>) -> Option<Minor> {
     let instances = cluster.inventory.instances.iter();
     let instances = instances.filter(|it| it.component != Component::CloudControllerManager);
     let is_shown = |host: &Node| instances.clone().any(|it| it.node.as_ref() == Some(&host.name));
@@ -152,33 +166,44 @@ fn minor_of_all_hosts(cluster: &Cluster<'_>) -> Option<Minor> {
     (*minors.first()?).filter(|_| minors.len() == 1 && hosts.all(is_shown))
 }
 
-fn is_seen_to_lack_patch(cluster: &Cluster<'_>, step: &Step) -> bool {
+fn etcd_is_known_to_lack_required_patch(
+    cluster: &SimulatedCluster<'_>,
+    etcd_upgrade: &KubeadmEtcdUpgrade,
+) -> bool {
     let mut members = cluster.inventory.details.static_pods.etcd.iter();
     members.any(|it| {
         it.version
             .as_ref()
-            .is_some_and(|own| step.upgrade.is_lacked_by(own))
+            .is_some_and(|own| etcd_upgrade.upgrade.needs_newer_patch_than(own))
     })
 }
 
-fn may_lack_patch(cluster: &Cluster<'_>, step: &Step) -> bool {
+fn etcd_may_lack_required_patch(cluster: &SimulatedCluster<'_>, etcd_upgrade: &KubeadmEtcdUpgrade) -> bool {
     let pods = &cluster.inventory.details.static_pods;
-    !pods.shows_all_etcd_versions(cluster.inventory) || pods.oldest_etcd() < Some(&step.upgrade.needs)
+    !pods.shows_all_etcd_versions(cluster.inventory)
+        || pods.oldest_etcd_version() < Some(&etcd_upgrade.upgrade.needs)
 }
 
-/// Whether a member is seen to run an earlier minor of etcd.
-fn runs_older_etcd_minor(cluster: &Cluster<'_>, step: &Step) -> bool {
+/// Whether a member of etcd is known to run an older minor than the one that this upgrade of etcd installs.
+fn etcd_member_still_needs_upgrade(
+    cluster: &SimulatedCluster<'_>,
+    etcd_upgrade: &KubeadmEtcdUpgrade,
+) -> bool {
     let (oldest, needs) = (
-        cluster.inventory.details.static_pods.oldest_etcd(),
-        &step.upgrade.needs,
+        cluster.inventory.details.static_pods.oldest_etcd_version(),
+        &etcd_upgrade.upgrade.needs,
     );
     oldest.is_some_and(|it| (it.major, it.minor) <= (needs.major, needs.minor))
 }
 
-fn etcd_draft(row: &'static Row, step: &Step, to: Minor) -> TaskDraft {
+fn etcd_checkbox_draft(
+    template: &'static TaskTemplate,
+    etcd_upgrade: &KubeadmEtcdUpgrade,
+    to: Minor,
+) -> TaskDraft {
     TaskDraft {
-        words: vec![("etcd", step.upgrade.needs.to_string())],
+        placeholders: vec![("etcd", etcd_upgrade.upgrade.needs.to_string())],
         ending: MEMBERS,
-        ..TaskDraft::new(row, Subject::ControlPlane, to)
+        ..TaskDraft::new(template, Subject::ControlPlane, to)
     }
 }

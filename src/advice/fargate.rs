@@ -1,20 +1,20 @@
 //! Fargate, where a new pod gets a new node of the control plane's version. So no such node can go back first.
 
-use super::cluster::Cluster;
+use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
 use super::model::{Subject, Task};
-use super::script::Script;
+use super::script::RunbookWriter;
 use super::selection::MOST_NAMES;
-use super::wait::Wait;
+use super::wait::WaitCommands;
 use crate::plan::steps::Step;
 use crate::platforms::eks;
 
-/// Gives the `grep` that lists Fargate pods the names of these nodes. It gets their prefix if they have new names, or are
-/// many and no other node has it.
-pub(super) fn add_node_patterns(
+/// Sets the patterns of the `grep` that lists the Fargate pods on these nodes. The patterns are the node names. The prefix
+/// of all Fargate names takes their place if the nodes may have new names, or are many and the only Fargate nodes.
+pub(super) fn set_grep_patterns_for_nodes(
     draft: &mut TaskDraft,
-    cluster: &Cluster<'_>,
-    script: &mut Script,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     nodes: &[usize],
 ) {
     let has_others = cluster.inventory.nodes.iter().filter(|it| it.fargate).count() > nodes.len();
@@ -26,34 +26,39 @@ pub(super) fn add_node_patterns(
         Vec::from_iter(
             nodes
                 .iter()
-                .map(|&node| script.safe_name(&cluster.node(node).name)),
+                .map(|&node| script.name_as_shell_word(&cluster.node(node).name)),
         )
     };
     draft
-        .words
+        .placeholders
         .push(("node-patterns", format!("-e {}", names.join(" -e "))));
 }
 
 /// Stops the workloads on Fargate before the control plane goes back, and starts them after it.
-pub(super) fn add_stop_and_start_tasks(
+pub(super) fn wrap_rollback_in_workload_stop_and_start(
     tasks: &mut Vec<Task>,
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
-    hop: &Step,
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    rollback_step: &Step,
 ) {
-    let is_newer = |&node: &usize| cluster.node(node).fargate && cluster.is_short_of(node, hop.to);
-    let newer: Vec<usize> = cluster.judged_nodes().filter(is_newer).collect();
+    let is_newer =
+        |&node: &usize| cluster.node(node).fargate && cluster.node_has_not_reached(node, rollback_step.to);
+    let newer: Vec<usize> = cluster.non_excluded_real_nodes().filter(is_newer).collect();
     if newer.is_empty() {
         return;
     }
-    cluster.record_unplanned_move(&newer, hop.to);
-    let mut wait = Wait::default();
-    wait.add_nodes((cluster, script), &newer, (hop.from, hop.to));
-    let mut start = TaskDraft::new(&eks::FARGATE_START, Subject::Fargate, hop.to);
+    cluster.record_node_version_as_side_effect(&newer, rollback_step.to);
+    let mut wait = WaitCommands::default();
+    wait.add_conditions_for_nodes((cluster, script), &newer, (rollback_step.from, rollback_step.to));
+    let mut start = TaskDraft::new(&eks::FARGATE_START, Subject::Fargate, rollback_step.to);
     start.wait_for(wait);
     tasks.insert(
         0,
-        script.write_task_with_precautions(TaskDraft::new(&eks::FARGATE_STOP, Subject::Fargate, hop.to)),
+        script.write_task_with_precautions(TaskDraft::new(
+            &eks::FARGATE_STOP,
+            Subject::Fargate,
+            rollback_step.to,
+        )),
     );
     tasks.push(script.write_task_with_precautions(start));
 }

@@ -1,11 +1,11 @@
 //! The hosts that a block is repeated for, and how packages are installed on them.
 
-use crate::inventory::os_image::{OsImage, System};
+use crate::inventory::os_image::{OperatingSystem, OsImage};
 
-/// The hosts for which a block is repeated, as the values of `{node}`.
+/// The nodes for which a task's commands are repeated, as the values of `{node}`.
 #[derive(Clone)]
-pub(super) enum Hosts {
-    /// A single host. Its block ends with the wait of the whole task.
+pub(super) enum CommandHosts {
+    /// A single node, by name. Its commands end with the `kubectl skew wait` of the whole task.
     One(String),
     Listed(Vec<String>),
     /// The arguments of `kubectl get nodes` that print the names of the hosts.
@@ -14,18 +14,18 @@ pub(super) enum Hosts {
 
 /// A package manager for which Kubernetes documents the commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Packages {
+pub(super) enum PackageManager {
     Apt,
     Yum,
 }
 
-impl Packages {
+impl PackageManager {
     /// The package manager of this operating system. `None` for Fedora, because its releases differ in the option for
     /// excluded packages.
     pub(super) fn of(image: OsImage) -> Option<Self> {
         match image.system {
-            System::Ubuntu | System::Debian => Some(Self::Apt),
-            System::EnterpriseLinux => Some(Self::Yum),
+            OperatingSystem::Ubuntu | OperatingSystem::Debian => Some(Self::Apt),
+            OperatingSystem::EnterpriseLinux => Some(Self::Yum),
             _ => None,
         }
     }

@@ -1,102 +1,115 @@
 //! The task of a step that updates a kube-proxy workload.
 
-use super::cluster::Cluster;
-use super::deadline::Deadlines;
+use super::cluster::SimulatedCluster;
+use super::deadline::StepDeadlines;
 use super::draft::TaskDraft;
 use super::model::{Subject, Task};
-use super::script::Script;
-use super::wait::Wait;
+use super::script::RunbookWriter;
+use super::wait::WaitCommands;
 use super::{procedure, release};
-use crate::inventory::component::Outside;
-use crate::inventory::image::Reference;
-use crate::inventory::{ProxyUnit, Workload};
+use crate::inventory::component::DaemonSetOutsideKubeSystem;
+use crate::inventory::image::ImageReference;
+use crate::inventory::{ProxyUpgradeUnit, Workload};
 use crate::plan::steps::{Direction, Step};
-use crate::platforms::{KubeProxy, Reach, Row, general};
+use crate::platforms::{KubeProxyUpdate, TaskScope, TaskTemplate, general};
 
 /// The task that updates the kube-proxy workload with pods on `nodes`, and the nodes that the task also replaces. The
 /// update is recorded in `cluster`.
-pub(super) fn update_task(
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
-    deadlines: &Deadlines<'_>,
+pub(super) fn kube_proxy_task_and_replaced_nodes(
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    deadlines: &StepDeadlines<'_>,
     nodes: &[usize],
 ) -> (Task, Vec<usize>) {
     let (step, to) = (deadlines.step, deadlines.step.to);
     let name = step
         .workload()
         .map_or_else(|| "kube-proxy".to_owned(), ToString::to_string);
-    let mut draft = TaskDraft::new(update_row(cluster, step, nodes), Subject::Workload(name), to);
+    let mut draft = TaskDraft::new(
+        kube_proxy_update_template(cluster, step, nodes),
+        Subject::Workload(name),
+        to,
+    );
     draft.is_by_minor = true;
     draft.newest = release::newest_of_minor(cluster.control_plane_releases(), to);
-    draft.moves = Some(deadlines.pool_move(cluster, nodes));
+    draft.moves = Some(deadlines.pool_upgrade_with_deadline(cluster, nodes));
     draft
-        .words
+        .placeholders
         .push(("control-plane", cluster.control_plane.to_string()));
     procedure::add_platform_details_to_kube_proxy_task(&mut draft, script);
     let mut replaced = Vec::new();
     let is_up = cluster.direction == Direction::Up;
     if is_up
-        && draft.row.reach != Reach::Nothing
+        && draft.template.reach != TaskScope::Nothing
         && workload_outside_kube_system(step).is_none()
-        && moves_with_pool(cluster, nodes)
+        && kube_proxy_changes_with_pool(cluster, nodes)
     {
-        let group = cluster.group_name(nodes[0]).unwrap_or_default();
-        draft.words.push(("group", script.safe_name(group)));
-        replaced.extend(nodes.iter().filter(|&&node| cluster.is_short_of(node, to)));
-        cluster.record_unplanned_move(&replaced, to);
+        let group = cluster.upgrade_group_name(nodes[0]).unwrap_or_default();
+        draft
+            .placeholders
+            .push(("group", script.name_as_shell_word(group)));
+        replaced.extend(
+            nodes
+                .iter()
+                .filter(|&&node| cluster.node_has_not_reached(node, to)),
+        );
+        cluster.record_node_version_as_side_effect(&replaced, to);
     }
     if let (Some(name), Some(repository)) = (daemon_set_name(step), image_repository(cluster, step, nodes)) {
-        draft.words.extend([
-            ("workload", format!("daemonset/{}", script.safe_name(name))),
+        draft.placeholders.extend([
+            (
+                "workload",
+                format!("daemonset/{}", script.name_as_shell_word(name)),
+            ),
             (
                 "container",
-                script.safe_name(cluster.inventory.details.proxy_container_name(name)),
+                script.name_as_shell_word(cluster.inventory.details.proxy_container_name(name)),
             ),
-            ("repository", script.safe_name(repository)),
+            ("repository", script.name_as_shell_word(repository)),
         ]);
     }
-    cluster.record_workload_move(&step.workloads, to);
-    let mut wait = Wait::default();
+    cluster.record_planned_workload_version(&step.workloads, to);
+    let mut wait = WaitCommands::default();
     // The DaemonSet of a pool has the version in its name.
-    let is_of_pools = matches!(cluster.platform.kube_proxy, KubeProxy::WithPool);
+    let is_of_pools = matches!(cluster.platform.kube_proxy, KubeProxyUpdate::WithPool);
     let name = workload_outside_kube_system(step).map(|it| it.name.as_str());
     match name.or_else(|| daemon_set_name(step).filter(|_| !is_of_pools)) {
         Some(name) => {
-            let others = nodes_with_lagging_namesake(cluster, step, name);
+            let others = nodes_with_older_daemon_set_of_same_name(cluster, step, name);
             let others = others
-                .map(|node| format!("node/{}", script.safe_name(node)))
+                .map(|node| format!("node/{}", script.name_as_shell_word(node)))
                 .collect();
             wait.add_condition_excluding(
-                &format!("daemonset/{}", script.safe_name(name)),
+                &format!("daemonset/{}", script.name_as_shell_word(name)),
                 others,
                 to.into(),
             );
         }
-        None => wait.add_kube_proxies((cluster, script), nodes, to),
+        None => wait.add_conditions_for_kube_proxies((cluster, script), nodes, to),
     }
     draft.wait_for(wait);
     (script.write_task_with_precautions(draft), replaced)
 }
 
-/// The nodes that a wait for the DaemonSet `name` must leave out. It names no namespace, so it would also wait for one of
-/// the same name that this step leaves behind.
-fn nodes_with_lagging_namesake<'a>(
-    cluster: &'a Cluster<'_>,
+/// The nodes with a kube-proxy that stays behind in another DaemonSet called `name`, in another namespace.
+/// `kubectl skew wait` names no namespace, so it must exclude them.
+fn nodes_with_older_daemon_set_of_same_name<'a>(
+    cluster: &'a SimulatedCluster<'_>,
     step: &'a Step,
     name: &'a str,
 ) -> impl Iterator<Item = &'a str> {
-    let is_namesake = move |unit: &ProxyUnit| match (unit, workload_outside_kube_system(step)) {
-        (ProxyUnit::Outside(other), own) => other.name == name && own != Some(other),
-        (ProxyUnit::Workload(other), Some(_)) => other.name == name,
+    let is_namesake = move |unit: &ProxyUpgradeUnit| match (unit, workload_outside_kube_system(step)) {
+        (ProxyUpgradeUnit::Outside(other), own) => other.name == name && own != Some(other),
+        (ProxyUpgradeUnit::Workload(other), Some(_)) => other.name == name,
         _ => false,
     };
     let lags = |node| {
         cluster
-            .minor_of_proxies(node)
+            .kube_proxy_minor_on(node)
             .is_some_and(|own| !cluster.has_reached(own, step.to))
     };
     let nodes = cluster
-        .judged_nodes()
+        .non_excluded_real_nodes()
         .filter(move |&node| cluster.node(node).proxies.iter().any(|it| is_namesake(&it.unit)) && lags(node));
     nodes.map(|node| cluster.node(node).name.as_str())
 }
@@ -108,19 +121,23 @@ fn daemon_set_name(step: &Step) -> Option<&str> {
     }
 }
 
-fn workload_outside_kube_system(step: &Step) -> Option<&Outside> {
+fn workload_outside_kube_system(step: &Step) -> Option<&DaemonSetOutsideKubeSystem> {
     match step.workload()? {
         Workload::Outside(own) => Some(own),
         _ => None,
     }
 }
 
-fn update_row(cluster: &Cluster<'_>, step: &Step, nodes: &[usize]) -> &'static Row {
+fn kube_proxy_update_template(
+    cluster: &SimulatedCluster<'_>,
+    step: &Step,
+    nodes: &[usize],
+) -> &'static TaskTemplate {
     if workload_outside_kube_system(step).is_some() {
         return &general::KUBE_PROXY_IMAGE;
     }
     let is_up = cluster.direction == Direction::Up;
-    let is_done = |&node: &usize| cluster.minor_of_proxies(node) >= Some(step.to);
+    let is_done = |&node: &usize| cluster.kube_proxy_minor_on(node) >= Some(step.to);
     let is_listed = !nodes.is_empty() && nodes.len() == step.nodes.len();
     let is_read = |&node: &usize| {
         cluster
@@ -134,41 +151,45 @@ fn update_row(cluster: &Cluster<'_>, step: &Step, nodes: &[usize]) -> &'static R
     }
     let is_standard = daemon_set_name(step).is_none_or(|name| name == "kube-proxy");
     match cluster.platform.kube_proxy {
-        KubeProxy::AddOn(row) if is_standard => row,
+        KubeProxyUpdate::AddOn(row) if is_standard => row,
         _ if !is_up => &general::KUBE_PROXY_IMAGE,
-        KubeProxy::All(row) => row,
-        KubeProxy::WithPool if moves_with_pool(cluster, nodes) => cluster.upgrader(nodes[0]).upgrade,
-        KubeProxy::ToControlPlane(row)
+        KubeProxyUpdate::All(row) => row,
+        KubeProxyUpdate::WithPool if kube_proxy_changes_with_pool(cluster, nodes) => {
+            cluster.upgrader(nodes[0]).upgrade
+        }
+        KubeProxyUpdate::ToControlPlane(row)
             if is_standard
                 && step.to == cluster.control_plane
                 && !cluster.would_downgrade_control_plane(step.to) =>
         {
             row
         }
-        KubeProxy::AddOn(_) | KubeProxy::Image => {
+        KubeProxyUpdate::AddOn(_) | KubeProxyUpdate::Image => {
             match (daemon_set_name(step), image_repository(cluster, step, nodes)) {
                 (Some(_), Some(_)) => &general::DAEMON_SET,
                 _ => &general::KUBE_PROXY_IMAGE,
             }
         }
-        KubeProxy::OfPlatform | KubeProxy::WithPool | KubeProxy::ToControlPlane(_) => {
+        KubeProxyUpdate::OfPlatform | KubeProxyUpdate::WithPool | KubeProxyUpdate::ToControlPlane(_) => {
             &general::KUBE_PROXY_OF_PLATFORM
         }
     }
 }
 
-fn moves_with_pool(cluster: &Cluster<'_>, nodes: &[usize]) -> bool {
-    nodes.first().is_some_and(|&node| cluster.has_proxy_of_pool(node))
+fn kube_proxy_changes_with_pool(cluster: &SimulatedCluster<'_>, nodes: &[usize]) -> bool {
+    nodes
+        .first()
+        .is_some_and(|&node| cluster.kube_proxy_changes_with_pool(node))
 }
 
 /// The repository of the workload's image, if all pods have the same one and their tags are nothing but a release. The
 /// next tag of a vendor's build, and the next digest, cannot be known.
-fn image_repository<'a>(cluster: &Cluster<'a>, step: &Step, nodes: &[usize]) -> Option<&'a str> {
+fn image_repository<'a>(cluster: &SimulatedCluster<'a>, step: &Step, nodes: &[usize]) -> Option<&'a str> {
     let proxies = nodes.iter().flat_map(|&node| &cluster.node(node).proxies);
     let own = proxies.filter(|proxy| proxy.workload().as_ref() == step.workload());
     let mut repositories = own.map(|proxy| {
         let image = proxy.image.as_deref()?;
-        let Reference { tag, digest, .. } = Reference::parse(image);
+        let ImageReference { tag, digest, .. } = ImageReference::parse(image);
         let numbers = tag
             .filter(|_| digest.is_none())?
             .strip_prefix("v1.")?

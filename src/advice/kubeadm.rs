@@ -2,65 +2,65 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::cluster::Cluster;
+use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
-use super::hosts::Hosts;
+use super::hosts::CommandHosts;
 use super::model::{Subject, Task};
-use super::script::Script;
-use super::wait::Wait;
+use super::script::RunbookWriter;
+use super::wait::WaitCommands;
 use super::{quorum, release};
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
 
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
-use crate::platforms::{MinorNote, Procedure, Row, general, kubeadm};
+use crate::platforms::{MinorNote, SpecialProcedure, TaskTemplate, general, kubeadm};
 
 /// The last minor in which kubeadm allows kubelets only one minor behind.
 const LAST_STRICT_MINOR: Minor = Minor::new(28);
 
-pub(super) fn manages_node(cluster: &Cluster<'_>, node: usize) -> bool {
-    cluster.upgrader(node).procedure == Procedure::Kubeadm
+pub(super) fn manages_node(cluster: &SimulatedCluster<'_>, node: usize) -> bool {
+    cluster.upgrader(node).procedure == SpecialProcedure::Kubeadm
 }
 
-pub(super) fn manages_control_plane(cluster: &Cluster<'_>) -> bool {
-    cluster.platform.procedure == Procedure::Kubeadm
+pub(super) fn manages_control_plane(cluster: &SimulatedCluster<'_>) -> bool {
+    cluster.platform.procedure == SpecialProcedure::Kubeadm
 }
 
-/// The pods that kubeadm writes the manifests of.
+/// The instances of kube-apiserver, kube-controller-manager and kube-scheduler, whose manifests kubeadm writes.
 fn control_plane_instances<'a>(
-    cluster: &Cluster<'a>,
+    cluster: &SimulatedCluster<'a>,
 ) -> impl Iterator<Item = &'a Instance> + Clone + use<'a> {
     let instances = cluster.inventory.instances.iter();
     instances.filter(|it| it.component != Component::CloudControllerManager)
 }
 
 /// A reason why the operator gets an instruction in place of kubeadm's commands.
-enum ByHand {
-    /// A part of the control plane is newer than the step, and kubeadm could downgrade it.
+enum ManualUpgradeReason {
+    /// A control plane component is newer than the step's version, and kubeadm could downgrade it.
     WouldGoBack,
     /// A control-plane host runs a vendor's build, whose packages and versions are not known.
     VendorsBuild,
 }
 
 /// Why kubeadm's commands are not printed for a step of the control plane to `to`, or `None` if they are.
-fn why_by_hand(cluster: &Cluster<'_>, to: Minor) -> Option<ByHand> {
+fn why_upgrade_is_manual(cluster: &SimulatedCluster<'_>, to: Minor) -> Option<ManualUpgradeReason> {
     let mut versions = control_plane_instances(cluster).filter_map(|it| it.version.as_ref());
     if versions.any(|version| version.minor() > to) {
-        return Some(ByHand::WouldGoBack);
+        return Some(ManualUpgradeReason::WouldGoBack);
     }
     let is_vendors = apiserver_minors_by_node(cluster)
         .into_keys()
         .any(|node| !manages_node(cluster, node));
-    is_vendors.then_some(ByHand::VendorsBuild)
+    is_vendors.then_some(ManualUpgradeReason::VendorsBuild)
 }
 
-/// Adds to the instruction for a control plane step why it has no commands of kubeadm, if it has none, and the precautions
-/// of the commands that the note names.
-pub(super) fn note_by_hand(draft: &mut TaskDraft, cluster: &Cluster<'_>, to: Minor) {
-    match why_by_hand(cluster, to) {
-        Some(ByHand::WouldGoBack) => draft.notes.push(kubeadm::WOULD_GO_BACK),
-        Some(ByHand::VendorsBuild) => {
+/// If a control plane step cannot have kubeadm's usual commands, adds a note that says why, and the precautions for the
+/// commands that the note names.
+pub(super) fn note_why_upgrade_is_manual(draft: &mut TaskDraft, cluster: &SimulatedCluster<'_>, to: Minor) {
+    match why_upgrade_is_manual(cluster, to) {
+        Some(ManualUpgradeReason::WouldGoBack) => draft.notes.push(kubeadm::WOULD_GO_BACK),
+        Some(ManualUpgradeReason::VendorsBuild) => {
             draft.notes.push(kubeadm::VENDORS_BUILD);
             draft.precautions = &kubeadm::REWRITES_MANIFESTS;
         }
@@ -70,13 +70,14 @@ pub(super) fn note_by_hand(draft: &mut TaskDraft, cluster: &Cluster<'_>, to: Min
 
 /// The hosts on which the operator upgrades the control plane, in order: those that are not well, then those on
 /// which the upgrade has begun.
-pub(super) fn servers_in_order(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
-    if why_by_hand(cluster, step.to).is_some() {
+pub(super) fn servers_in_upgrade_order(cluster: &SimulatedCluster<'_>, step: &Step) -> Vec<usize> {
+    if why_upgrade_is_manual(cluster, step.to).is_some() {
         return Vec::new();
     }
     let apiservers = apiserver_minors_by_node(cluster);
     let is_behind = |it: &Instance| {
-        it.effective() < Some(step.to) || cluster.has_typed_patch(step.to) && cluster.lacks_patch(it)
+        it.effective() < Some(step.to)
+            || cluster.target_is_patch_of(step.to) && cluster.instance_lacks_target_patch(it)
     };
     let behind = control_plane_instances(cluster).filter(|it| it.judged && is_behind(it));
     let behind: BTreeSet<usize> = behind
@@ -85,14 +86,14 @@ pub(super) fn servers_in_order(cluster: &Cluster<'_>, step: &Step) -> Vec<usize>
     // A control-plane node whose pods were not seen has a control plane too.
     let unseen = |node: usize| cluster.node(node).has_apiserver && !apiservers.contains_key(&node);
     let is_server = |node: &usize| apiservers.contains_key(node) && behind.contains(node) || unseen(*node);
-    let mut servers: Vec<usize> = cluster.real_nodes().filter(is_server).collect();
+    let mut servers: Vec<usize> = cluster.non_virtual_nodes().filter(is_server).collect();
     // If only kube-proxy is left, `apply` on any host updates it.
     if servers.is_empty() && step.kind != StepKind::Hop {
         servers.extend(apiservers.keys().next());
     }
     servers.sort_by_key(|node| {
         (
-            quorum::host_state(cluster, *node),
+            quorum::control_plane_host_health(cluster, *node),
             !apiservers.contains_key(node),
             apiservers.get(node) < Some(&Some(step.to)),
         )
@@ -100,32 +101,34 @@ pub(super) fn servers_in_order(cluster: &Cluster<'_>, step: &Step) -> Vec<usize>
     servers
 }
 
-/// Whether a control-plane host is not among the [`servers_in_order`] of a step, as after an interruption.
-pub(super) fn skips_a_host(cluster: &Cluster<'_>, servers: &[usize]) -> bool {
+/// Whether a node with a kube-apiserver is not among the `servers` that a step upgrades, as after an interruption.
+pub(super) fn leaves_out_an_apiserver_node(cluster: &SimulatedCluster<'_>, servers: &[usize]) -> bool {
     apiserver_minors_by_node(cluster)
         .keys()
         .any(|node| !servers.contains(node))
 }
 
 /// The nodes with a kube-apiserver, each with its minor of today.
-fn apiserver_minors_by_node(cluster: &Cluster<'_>) -> BTreeMap<usize, Option<Minor>> {
+fn apiserver_minors_by_node(cluster: &SimulatedCluster<'_>) -> BTreeMap<usize, Option<Minor>> {
     let instances = cluster.inventory.instances.iter();
     let own = instances.filter(|instance| instance.component == Component::KubeApiserver);
     own.filter_map(|it| Some((cluster.index_of(it.node.as_deref()?)?, it.effective())))
         .collect()
 }
 
-/// One task for each server. The last one also has `wait_for_step`.
-pub(super) fn server_drafts(
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
+/// One `kubeadm upgrade` task for each of these control plane nodes. The last one also waits for the whole step
+/// (`wait_for_step`).
+pub(super) fn upgrade_task_per_server(
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     step: &Step,
     servers: &[usize],
-    wait_for_step: Wait,
+    wait_for_step: WaitCommands,
 ) -> Vec<TaskDraft> {
     // Any lower patch would take a pod back.
     let newest = release::newest_of_minor(cluster.control_plane_releases(), step.to);
-    let has_arrived = |it: &Instance| it.binary() == Some(step.to) && !cluster.lacks_patch(it);
+    let has_arrived =
+        |it: &Instance| it.binary() == Some(step.to) && !cluster.instance_lacks_target_patch(it);
     let has_begun = control_plane_instances(cluster).any(has_arrived);
     let mut drafts = Vec::new();
     let mut wait_for_step = Some(wait_for_step);
@@ -138,7 +141,7 @@ pub(super) fn server_drafts(
             &kubeadm::FOLLOW
         };
         let own = cluster.node(node);
-        let name = script.safe_name(&own.name);
+        let name = script.name_as_shell_word(&own.name);
         let mut draft = TaskDraft::new(row, Subject::Node(own.name.clone()), step.to);
         draft.newest = newest;
         draft.packages = cluster.package_manager_of(node);
@@ -151,22 +154,24 @@ pub(super) fn server_drafts(
         if applies {
             note_refusal_of_old_kubelets(&mut draft, cluster, script, step);
             draft.preparation = (!cluster.is_patching).then_some(&kubeadm::SWITCH_REPOSITORY);
-            draft.words.push(("hosts", script.name_list(cluster, servers)));
+            draft
+                .placeholders
+                .push(("hosts", script.node_names_as_markdown(cluster, servers)));
         }
-        let mut wait = Wait::default();
+        let mut wait = WaitCommands::default();
         if let Some(wait_for_step) = wait_for_step.take_if(|_| place + 1 == servers.len()) {
             wait.join(wait_for_step);
         } else {
             wait.names_excluded_host = own.excluded;
             wait.add_condition(
                 &format!("control-plane,node/{name}"),
-                cluster.awaited_release(step.to),
+                cluster.control_plane_release_to_wait_for(step.to),
             );
         }
-        wait.outlast_host_restart();
+        wait.add_settle_time_for_host_restart();
         draft.wait_for(wait);
-        draft.hosts = Some(Hosts::One(name));
-        quorum::wait_for_other_hosts(&mut draft, (cluster, script), node, servers);
+        draft.hosts = Some(CommandHosts::One(name));
+        quorum::add_wait_for_other_control_plane_hosts(&mut draft, (cluster, script), node, servers);
         prepare_manifest_diff(&mut draft, cluster, script, step, servers);
         drafts.push(draft);
     }
@@ -177,43 +182,48 @@ pub(super) fn server_drafts(
 /// version that runs. See `detectTooOldKubelets` in cmd/kubeadm/app/phases/upgrade/policy.go of Kubernetes.
 fn note_refusal_of_old_kubelets(
     draft: &mut TaskDraft,
-    cluster: &Cluster<'_>,
-    script: &mut Script,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     step: &Step,
 ) {
     let is_strict = step.to <= LAST_STRICT_MINOR;
     if is_strict && step.kind == StepKind::Hop && step.from < step.to {
         if cluster
-            .real_nodes()
-            .any(|node| cluster.is_short_of(node, step.from))
+            .non_virtual_nodes()
+            .any(|node| cluster.node_has_not_reached(node, step.from))
         {
             draft.add_note(kubeadm::REFUSES_OLD_KUBELETS, [("from", step.from.to_string())]);
         }
         return;
     }
     let oldest = step.to.older_by(if is_strict { 1 } else { 3 });
-    let is_old = |&node: &usize| cluster.planned_kubelet(node).is_some_and(|own| own < oldest);
+    let is_old = |&node: &usize| {
+        cluster
+            .kubelet_minor_after_planned_steps(node)
+            .is_some_and(|own| own < oldest)
+    };
     // The checks before the steps name the excluded nodes that are too old by the policy, but not by the strict limit.
     let is_unnamed = |&node: &usize| is_strict || !cluster.node(node).excluded;
-    let old = cluster.real_nodes().filter(is_unnamed).filter(is_old);
+    let old = cluster.non_virtual_nodes().filter(is_unnamed).filter(is_old);
     let (servers, workers): (Vec<usize>, _) = old.partition(|&node| cluster.is_server(node));
     for (note, word, nodes) in [
         (kubeadm::REFUSES_WORKERS, "workers", workers),
         (kubeadm::REFUSES_SERVERS, "servers", servers),
     ] {
         if !nodes.is_empty() {
-            let names = script.name_list(cluster, &nodes);
+            let names = script.node_names_as_markdown(cluster, &nodes);
             draft.add_note(note, [("oldest", oldest.to_string()), (word, names)]);
         }
     }
 }
 
-/// Gives `kubeadm upgrade diff` its hosts, and the version that they run. Where a manager of an older minor is left, the
-/// host has the new kubeadm, which would show its own defaults as if they were edits.
+/// Gives the preview `kubeadm upgrade diff` its nodes, and the version that they run. If only a kube-controller-manager or
+/// kube-scheduler is left at an older minor, there is no diff: the node has the new kubeadm, which would show its own
+/// defaults as if they were edits.
 fn prepare_manifest_diff(
     draft: &mut TaskDraft,
-    cluster: &Cluster<'_>,
-    script: &mut Script,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     step: &Step,
     servers: &[usize],
 ) {
@@ -222,30 +232,36 @@ fn prepare_manifest_diff(
         _ if control_plane_instances(cluster).all(|it| it.binary() == Some(step.to)) => step.to,
         _ => return,
     };
-    draft.words.extend([
+    draft.placeholders.extend([
         ("from", from.to_string()),
-        ("running", script.running_version(from)),
+        ("running", script.control_plane_release_of_minor(from)),
     ]);
     let MinorNote { minor, text } = kubeadm::LEFT_OUT_OF_DIFF;
     let left_out = if from.number() < minor { text } else { "" };
-    draft.words.push(("left-out", left_out.to_owned()));
+    draft.placeholders.push(("left-out", left_out.to_owned()));
     let names = servers
         .iter()
-        .map(|&node| script.safe_name(&cluster.node(node).name));
-    draft.previewed = Some(Hosts::Listed(names.collect()));
+        .map(|&node| script.name_as_shell_word(&cluster.node(node).name));
+    draft.previewed = Some(CommandHosts::Listed(names.collect()));
 }
 
-/// The check that the last upgrade has finished, with the control plane's minor of today. `None` unless kube-proxy alone
-/// shows that `apply` may have stopped before its end.
-pub(super) fn unfinished_upgrade_check(cluster: &Cluster<'_>) -> Option<(&'static str, Minor)> {
+/// The text of the checkbox "Check that the last upgrade has finished", and the control plane's minor today. `None` unless
+/// only an older kube-proxy suggests that `kubeadm upgrade apply` stopped before its end.
+pub(super) fn unfinished_upgrade_text_and_minor(
+    cluster: &SimulatedCluster<'_>,
+) -> Option<(&'static str, Minor)> {
     let minors: BTreeSet<Minor> = control_plane_instances(cluster)
         .filter_map(Instance::effective)
         .collect();
     let today = minors.first().copied().filter(|_| minors.len() == 1)?;
     let proxies = cluster
-        .judged_nodes()
+        .non_excluded_real_nodes()
         .flat_map(|node| &cluster.node(node).proxies);
-    let mut own = proxies.filter(|proxy| proxy.workload().is_some_and(|it| it.is_one_of(&["kube-proxy"])));
+    let mut own = proxies.filter(|proxy| {
+        proxy
+            .workload()
+            .is_some_and(|it| it.is_daemon_set_named_in(&["kube-proxy"]))
+    });
     let lags = own.any(|proxy| {
         proxy
             .running_or_starting_version()
@@ -255,8 +271,12 @@ pub(super) fn unfinished_upgrade_check(cluster: &Cluster<'_>) -> Option<(&'stati
         .then_some((kubeadm::MAYBE_UNFINISHED, today))
 }
 
-/// The row that upgrades the kubelet of a host.
-pub(super) fn kubelet_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
+/// The task template that takes the kubelet of this kubeadm node to `to`: in place, or by replacing the node.
+pub(super) fn kubelet_upgrade_template(
+    cluster: &SimulatedCluster<'_>,
+    node: usize,
+    to: Minor,
+) -> &'static TaskTemplate {
     // kubeadm does not upgrade a static kube-proxy.
     if cluster.static_proxy_minors(node).next().is_some() {
         return &general::HOST;
@@ -274,11 +294,11 @@ pub(super) fn kubelet_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'st
 }
 
 /// Adds the notes for the task that moves the kubelets of these hosts.
-pub(super) fn add_node_notes(draft: &mut TaskDraft, cluster: &Cluster<'_>, nodes: &[usize]) {
+pub(super) fn add_node_notes(draft: &mut TaskDraft, cluster: &SimulatedCluster<'_>, nodes: &[usize]) {
     let (first, is_up) = (nodes[0], cluster.direction == Direction::Up);
     if is_up && cluster.is_server(first) && cluster.last_kubeadm != Some(draft.to) {
         draft.notes.push(kubeadm::INTERRUPTED);
-        let installs_packages = draft.row.is_by_host()
+        let installs_packages = draft.template.runs_node_by_node()
             && cluster.package_manager_of(first).is_some()
             && cluster.static_proxy_minors(first).next().is_none();
         draft
@@ -286,7 +306,7 @@ pub(super) fn add_node_notes(draft: &mut TaskDraft, cluster: &Cluster<'_>, nodes
             .extend(installs_packages.then_some(kubeadm::NEEDS_REPOSITORY));
     }
     // `--lockstep` helps only nodes at the minor of the control plane.
-    if draft.row.renames_nodes
+    if draft.template.renames_nodes
         && cluster.are_at_todays_control_plane_minor(nodes)
         && !nodes.iter().any(|&node| cluster.is_replaced(node))
     {
@@ -295,16 +315,16 @@ pub(super) fn add_node_notes(draft: &mut TaskDraft, cluster: &Cluster<'_>, nodes
 }
 
 /// The dry run of a rollback with kubeadm. A vendor's build has other version strings, so it gets no command.
-pub(super) fn rollback_dry_run(cluster: &Cluster<'_>, script: &mut Script) -> Task {
+pub(super) fn rollback_dry_run(cluster: &SimulatedCluster<'_>, script: &mut RunbookWriter) -> Task {
     let to = cluster.control_plane;
     let mut draft = TaskDraft::new(&kubeadm::TRY_BACK, Subject::Cluster, to);
     let MinorNote { minor, text } = kubeadm::CRI_SOCKET;
     draft.notes.extend((to.number() == minor).then_some(text));
     let is_host = |&node: &usize| cluster.node(node).has_apiserver && manages_node(cluster, node);
-    if let Some(node) = cluster.judged_nodes().find(is_host) {
+    if let Some(node) = cluster.non_excluded_real_nodes().find(is_host) {
         draft
-            .words
-            .push(("host", script.safe_name(&cluster.node(node).name)));
+            .placeholders
+            .push(("host", script.name_as_shell_word(&cluster.node(node).name)));
         draft.ending = kubeadm::TRY_BACK_ON_HOST;
     }
     script.write_task_with_precautions(draft)

@@ -1,70 +1,81 @@
 //! What the plays of Kubespray need besides their rows: the hosts of `--limit`, the patch of etcd, and what the last play
 //! leaves.
 
-use super::cluster::Cluster;
+use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
 use super::etcd::EtcdPatchBy;
-use super::script::Script;
+use super::script::RunbookWriter;
 use super::shell;
 use crate::inventory::gap::{Gap, GapReason};
 use crate::inventory::read_gap::Resource;
 use crate::plan::steps::Step;
-use crate::platforms::{Procedure, kubespray};
+use crate::platforms::{SpecialProcedure, kubespray};
 use crate::run_flags::Flag;
 
-/// Limits the play to these workers, and names those that it takes over more than one minor. Their group stands for them
-/// only if it is known to hold no other.
+/// Sets Ansible's `--limit` to these workers, and warns of those that would skip a minor. The limit names the group of all
+/// workers only if that is known to hold no other node.
 pub(super) fn limit_ansible_play_to_nodes(
     draft: &mut TaskDraft,
-    (cluster, script): (&Cluster<'_>, &mut Script),
+    (cluster, script): (&SimulatedCluster<'_>, &mut RunbookWriter),
     nodes: &[usize],
-    has_rollout: bool,
+    has_rollout_flag: bool,
 ) {
     let mut skipping = nodes.to_vec();
     skipping.retain(|&node| {
         cluster
-            .minor_of_node(node)
+            .node_minor_after_steps(node)
             .is_some_and(|own| own.next() < draft.to)
     });
     if !skipping.is_empty() {
         draft.add_note(
             kubespray::SKIPS_RELEASE,
-            [("skipping", script.name_list(cluster, &skipping))],
+            [("skipping", script.node_names_as_markdown(cluster, &skipping))],
         );
     }
     let workers = cluster
-        .real_nodes()
-        .filter(|&node| !cluster.node(node).is_server());
+        .non_virtual_nodes()
+        .filter(|&node| !cluster.node(node).is_control_plane_or_etcd_host());
     let may_lack_node =
-        |gap: &Gap| matches!(&gap.reason, GapReason::Read(it) if it.may_lack(Resource::Nodes));
-    let may_have_others = has_rollout
+        |gap: &Gap| matches!(&gap.reason, GapReason::Read(it) if it.may_lack_any_object_of(Resource::Nodes));
+    let may_have_others = has_rollout_flag
         || script.access.flags.has(Flag::Exclude)
         || cluster.inventory.gaps.iter().any(may_lack_node);
     if workers.count() == nodes.len() && !may_have_others {
-        draft.words.push(("limit", kubespray::ALL_WORKERS.to_owned()));
+        draft
+            .placeholders
+            .push(("limit", kubespray::ALL_WORKERS.to_owned()));
     } else {
         let names = nodes
             .iter()
-            .map(|&node| script.safe_name(&cluster.node(node).name));
+            .map(|&node| script.name_as_shell_word(&cluster.node(node).name));
         draft.add_note(kubespray::NAMES, [("limit", shell::comma_list(names))]);
     }
 }
 
 /// The reminder to run a play for a worker, for the end of a runbook whose last play is for the control plane.
-pub(super) fn last_play_reminder(script: &Script) -> Option<&'static str> {
-    let mut procedures = script.rows.iter().map(|row| row.procedure);
-    let last = procedures.rfind(|it| matches!(it, Procedure::ControlPlanePlay | Procedure::WorkerPlay))?;
-    (last == Procedure::ControlPlanePlay).then_some(kubespray::KUBE_PROXY_LEFT)
+pub(super) fn reminder_to_run_worker_play(script: &RunbookWriter) -> Option<&'static str> {
+    let mut procedures = script.templates.iter().map(|row| row.procedure);
+    let last = procedures.rfind(|it| {
+        matches!(
+            it,
+            SpecialProcedure::ControlPlanePlay | SpecialProcedure::WorkerPlay
+        )
+    })?;
+    (last == SpecialProcedure::ControlPlanePlay).then_some(kubespray::KUBE_PROXY_LEFT)
 }
 
-/// Records the upgrade of etcd if this hop brings its next minor. A risk covers the members that run as pods, and other
-/// members get a note.
-pub(super) fn note_etcd_upgrade(draft: &mut TaskDraft, cluster: &mut Cluster<'_>, hop: &Step) {
+/// Records the upgrade of etcd, if this control plane upgrade brings etcd's next minor. The risk checks cover the members
+/// that run as pods, and other members get a note in the task.
+pub(super) fn note_etcd_upgrade(
+    draft: &mut TaskDraft,
+    cluster: &mut SimulatedCluster<'_>,
+    control_plane_step: &Step,
+) {
     let (minor, upgrade) = kubespray::ETCD;
-    if hop.from.number() < minor && minor <= hop.to.number() {
+    if control_plane_step.from.number() < minor && minor <= control_plane_step.to.number() {
         cluster
             .etcd_patches
-            .push((upgrade, EtcdPatchBy::Kubespray(hop.from)));
+            .push((upgrade, EtcdPatchBy::Kubespray(control_plane_step.from)));
         let pods = &cluster.inventory.details.static_pods;
         let is_unseen = !pods.shows_all_etcd_versions(cluster.inventory);
         draft.notes.extend(is_unseen.then_some(kubespray::UNSEEN_ETCD));

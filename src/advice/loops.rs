@@ -1,32 +1,41 @@
 //! Names the hosts of a loop.
 
-use super::cluster::Cluster;
-use super::hosts::Hosts;
-use super::script::Script;
+use super::cluster::SimulatedCluster;
+use super::hosts::CommandHosts;
+use super::script::RunbookWriter;
 use super::selection::MOST_NAMES;
 use crate::inventory::labels::ROLE_PREFIX;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::Version;
 
-/// The hosts of a loop, which have not moved yet: by name, or many of them by a query.
-pub(super) fn loop_hosts(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Hosts {
-    let query = (nodes.len() > MOST_NAMES).then(|| node_query(cluster, script, nodes));
+/// How a shell loop names these nodes, which are not upgraded yet: one by one, or many of them by a `kubectl get nodes`
+/// query.
+pub(super) fn hosts_for_shell_loop(
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    nodes: &[usize],
+) -> CommandHosts {
+    let query = (nodes.len() > MOST_NAMES).then(|| kubectl_arguments_selecting_nodes(cluster, script, nodes));
     query.flatten().map_or_else(
         || {
-            Hosts::Listed(
+            CommandHosts::Listed(
                 nodes
                     .iter()
-                    .map(|&node| script.safe_name(&cluster.node(node).name))
+                    .map(|&node| script.name_as_shell_word(&cluster.node(node).name))
                     .collect(),
             )
         },
-        Hosts::Query,
+        CommandHosts::Query,
     )
 }
 
 /// The arguments of `kubectl get nodes` that print exactly these nodes of one pool; `None` if there are none. The query
 /// asks for the old version, so a block that stopped goes on with the remaining nodes when it is run again.
-fn node_query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<String> {
+fn kubectl_arguments_selecting_nodes(
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    nodes: &[usize],
+) -> Option<String> {
     let first = cluster.node(nodes[0]);
     let role = first.pool.as_ref().map(|pool| format!("{ROLE_PREFIX}{pool}"));
     let of_pool = first.labels.iter().find(|(key, value)| match first.pool_source {
@@ -42,13 +51,13 @@ fn node_query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Op
         .collect();
     let below = nodes
         .iter()
-        .filter_map(|&node| cluster.planned_kubelet(node))
+        .filter_map(|&node| cluster.kubelet_minor_after_planned_steps(node))
         .max()?
         .next();
     // JSONPath compares versions as text, which is right while the minors have two digits.
     let is_comparable = |node: usize| {
         cluster
-            .planned_kubelet(node)
+            .kubelet_minor_after_planned_steps(node)
             .is_some_and(|it| (10..99).contains(&it.number()))
     };
     // The hosts of a patch all run this version.
@@ -69,7 +78,7 @@ fn node_query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Op
         let own = cluster.node(node);
         (
             &own.pool,
-            own.cordoned.then(|| own.is_leaving()),
+            own.cordoned.then(|| own.is_being_removed_or_stopped()),
             cluster.upgrader(node),
             cluster.is_server(node),
         )
@@ -80,7 +89,7 @@ fn node_query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Op
         }
         let today = cluster.node(node).kubelet.version.as_ref().map(Version::minor);
         let minor = if kind(node) == kind(nodes[0]) {
-            cluster.planned_kubelet(node)
+            cluster.kubelet_minor_after_planned_steps(node)
         } else {
             today
         };
@@ -118,7 +127,7 @@ fn node_query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Op
     if !others.is_empty() {
         let names = others
             .iter()
-            .map(|&node| script.safe_name(&cluster.node(node).name));
+            .map(|&node| script.name_as_shell_word(&cluster.node(node).name));
         let fields: Vec<String> = names.map(|name| format!("metadata.name!={name}")).collect();
         let fields = Some(fields.join(",")).filter(|fields| fields.len() <= 160 && !fields.contains('$'))?;
         words.push(format!("--field-selector '{fields}'"));

@@ -50,9 +50,9 @@ mod wait;
 mod words;
 
 pub use crate::platforms::Tested;
-pub(crate) use access::Access;
-pub(crate) use closing::Request;
+pub(crate) use access::ClusterAccess;
+pub(crate) use closing::RunbookRequest;
 pub(crate) use etcd::EtcdPatchBy;
-pub(crate) use model::Patch;
+pub(crate) use model::PatchRange;
 pub use model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task, Variable};
-pub(crate) use stage::advise;
+pub(crate) use stage::build_runbook_advice;

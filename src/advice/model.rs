@@ -4,7 +4,7 @@ use super::etcd::EtcdPatches;
 use super::shell;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Command, Plan, Reason, StepPool};
-use crate::platforms::{Keeps, Purpose, Tested, WayBack};
+use crate::platforms::{KeptByUpgrade, TaskPurpose, Tested, WayBack};
 
 /// How to carry out a plan on one cluster. Without steps it has only the tasks for cordoned hosts and the closing check.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -28,11 +28,12 @@ pub struct Advice {
     pub(crate) older_kubelets: usize,
     /// Whether a node that is left behind is older only by a kube-proxy.
     pub(crate) older_proxies: bool,
-    /// Whether a kube-proxy stays older that no upgrade of its node would move.
+    /// Whether a kube-proxy is still older than the target at the end, and upgrading its node would not update it.
     pub(crate) older_workload: bool,
-    /// How many nodes of older minors get their steps only when the control plane has the patch.
+    /// How many nodes of older minors get their steps only in the next runbook, after the control plane has the patch that
+    /// `--target` names.
     pub(crate) postponed: usize,
-    /// Whether a host is cordoned today that the runbook has a checkbox for.
+    /// Whether the runbook has a checkbox to uncordon a node that is cordoned today.
     pub(crate) has_cordoned_host: bool,
     /// Whether a step begins with the preflight check.
     pub(crate) has_preflight_check: bool,
@@ -56,7 +57,7 @@ impl Advice {
         &self.before
     }
 
-    /// One entry for each step of the plan, in the same order.
+    /// The advice for each step of the plan, in the same order. Steps that change only the patch are left out.
     pub fn steps(&self) -> &[StepAdvice] {
         &self.steps[..self.planned]
     }
@@ -67,7 +68,7 @@ impl Advice {
     }
 
     /// Whether any step drains a node.
-    pub(crate) fn drains(&self) -> bool {
+    pub(crate) fn drains_any_node(&self) -> bool {
         self.steps
             .iter()
             .flat_map(|step| &step.moved)
@@ -95,7 +96,7 @@ impl Advice {
         &self.left_behind
     }
 
-    /// The platform's terms for a rollback.
+    /// Whether and on which conditions the platform can roll its control plane back. `None` if that is not known.
     pub fn offer(&self) -> Option<&'static WayBack> {
         self.way_back
     }
@@ -105,8 +106,9 @@ impl Advice {
         self.is_refused
     }
 
-    /// Writes the commands and drains into the steps of the plan that it is for, and corrects its list of older nodes.
-    pub(crate) fn apply_to(&self, plan: &mut Plan) {
+    /// Gives each step of `plan` its commands and whether it drains a node. Of the nodes whose upgrade the plan lists as
+    /// optional, it keeps only those that no command upgrades anyway.
+    pub(crate) fn write_commands_into_plan(&self, plan: &mut Plan) {
         for (step, advice) in plan.steps.iter_mut().zip(&self.steps) {
             step.commands = advice.commands();
             step.drain = advice.moved.iter().any(|it| it.is_drained);
@@ -125,24 +127,24 @@ pub struct StepAdvice {
     pub(crate) moved: Vec<MovedNode>,
     pub(super) is_final: bool,
     pub(super) without_downgrade: Option<&'static str>,
-    /// Whether the platform's terms for a rollback are unknown, so that it may offer none.
+    /// Whether the step upgrades the control plane of a platform of which it is not known if it offers a rollback.
     pub(crate) lacks_terms: bool,
     /// Whether nodes may follow this upgrade of the control plane by themselves, as those of Karpenter do.
     pub(crate) may_be_followed: bool,
-    /// How many nodes may follow the control plane by themselves, besides those whose upgrade to this minor is counted
-    /// elsewhere.
+    /// How many nodes may upgrade themselves after this control plane upgrade, without those whose upgrade to this minor
+    /// the runbook's totals already include.
     pub(crate) may_follow: usize,
-    /// How many nodes the platform replaces in this step, besides those whose upgrade is counted elsewhere.
+    /// How many nodes the platform replaces in this step, without those whose upgrade the runbook's totals already include.
     pub(crate) replaced_by_platform: usize,
     /// How many more nodes the step's commands may replace, because they act on whole pools.
     pub(crate) rest_of_pools: usize,
-    /// How many more nodes the step's commands may replace, because they act on whole roles.
+    /// How many more nodes the step's commands may replace, because they act on all nodes with a role label, as on kOps.
     pub(crate) rest_of_roles: usize,
     pub(crate) etcd_patches: EtcdPatches,
     pub(super) part_of: Option<usize>,
-    /// The typed version, if the step goes to its minor and can ask for its patch.
+    /// The version that `--target` names, if it has a patch and this step installs that patch.
     pub(super) release: Option<String>,
-    pub(super) patch: Option<Patch>,
+    pub(super) patch: Option<PatchRange>,
     pub(super) tasks: Vec<Task>,
     pub(super) recovery: Vec<String>,
 }
@@ -156,19 +158,19 @@ pub(crate) struct MovedNode {
 
 /// The versions of a step, or of a pool in it, where only the patch changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Patch {
+pub(crate) struct PatchRange {
     pub(crate) lowest: String,
     pub(crate) highest: String,
     pub(crate) to: String,
 }
 
 impl StepAdvice {
-    pub(crate) fn release(&self) -> Option<&str> {
+    pub(crate) fn installed_target_patch(&self) -> Option<&str> {
         self.release.as_deref()
     }
 
     /// The versions of a step that changes only the patch, or `None` for a step between minors.
-    pub(crate) fn patch(&self) -> Option<&Patch> {
+    pub(crate) fn range_if_patch_only(&self) -> Option<&PatchRange> {
         self.patch.as_ref()
     }
 
@@ -188,7 +190,7 @@ impl StepAdvice {
     }
 
     /// The name of the platform, if it accepts a rollback of this step but does not support one.
-    pub(crate) fn platform_not_supporting_rollback(&self) -> Option<&'static str> {
+    pub(crate) fn platform_name_if_rollback_unsupported(&self) -> Option<&'static str> {
         self.without_downgrade
     }
 
@@ -209,7 +211,7 @@ impl StepAdvice {
 
     /// The commands of all the step's tasks, and then its [`recovery`](Self::recovery) as an instruction.
     pub fn commands(&self) -> Vec<Command> {
-        let change = self.tasks.iter().find(|task| task.purpose == Purpose::Change);
+        let change = self.tasks.iter().find(|task| task.purpose == TaskPurpose::Change);
         let recovery = change.filter(|_| !self.recovery.is_empty()).map(|task| Command {
             run: format!("# If this step fails:\n# - {}", self.recovery.join("\n# - ")),
             source: task.source,
@@ -222,7 +224,7 @@ impl StepAdvice {
     }
 }
 
-/// The nodes of one pool in a step, with their own versions and deadline.
+/// The version change of one pool's nodes in a step, with the control plane upgrade before which it must be done.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PoolMove {
     pub(super) pool: StepPool,
@@ -232,12 +234,12 @@ pub struct PoolMove {
     pub(super) reason: Reason,
     pub(super) needed_before: Option<Minor>,
     pub(super) has_servers: bool,
-    pub(super) patch: Option<Patch>,
+    pub(super) patch: Option<PatchRange>,
 }
 
 impl PoolMove {
     /// The order of pools within a step: control-plane nodes, then the earliest deadline, then the oldest.
-    pub(crate) fn urgency(&self) -> impl Ord + Copy + use<> {
+    pub(crate) fn urgency_sort_key(&self) -> impl Ord + Copy + use<> {
         let is_out_today = matches!(self.reason, Reason::MendToday { .. });
         (
             !self.has_servers,
@@ -249,7 +251,7 @@ impl PoolMove {
     }
 
     /// The versions of a move that changes only the patch, or `None` for a move between minors.
-    pub(crate) fn patch(&self) -> Option<&Patch> {
+    pub(crate) fn range_if_patch_only(&self) -> Option<&PatchRange> {
         self.patch.as_ref()
     }
 
@@ -263,12 +265,12 @@ impl PoolMove {
         self.pool.nodes
     }
 
-    /// How many checked nodes the pool has.
+    /// The size of the pool, counting only the nodes that are checked.
     pub fn of(&self) -> usize {
         self.pool.of
     }
 
-    /// The lowest minor that moves; in a rollback the highest.
+    /// The lowest minor of these nodes before the step; in a rollback the highest.
     pub fn from(&self) -> Minor {
         match self.reason {
             Reason::Rollback { .. } | Reason::BeforeRollback { .. } => self.highest,
@@ -303,9 +305,9 @@ impl PoolMove {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replaced {
     pub(super) pools: Vec<StepPool>,
-    /// The name for the nodes without a pool.
+    /// What the runbook calls those of the nodes that are in no pool.
     pub(crate) name_for_no_pool: &'static str,
-    pub(super) keeps: Keeps,
+    pub(super) keeps: KeptByUpgrade,
 }
 
 impl Replaced {
@@ -319,12 +321,12 @@ impl Replaced {
 
     /// Whether the machines stay, and only Kubernetes on them is replaced.
     pub fn is_in_place(&self) -> bool {
-        self.keeps == Keeps::Node
+        self.keeps == KeptByUpgrade::Node
     }
 
     /// Whether the machines stay, and start again with a new operating system.
-    pub(crate) fn is_restart(&self) -> bool {
-        self.keeps == Keeps::Name
+    pub(crate) fn restarts_machines_with_new_os(&self) -> bool {
+        self.keeps == KeptByUpgrade::Name
     }
 }
 
@@ -340,8 +342,9 @@ pub struct Task {
     pub(crate) recovery: Vec<String>,
     pub(super) source: &'static str,
     pub(super) tested: Tested,
-    pub(super) purpose: Purpose,
-    /// The checkboxes that must come before the task's command. They move into the step's list when that is put together.
+    pub(super) purpose: TaskPurpose,
+    /// The checkboxes that must come before the task's command, such as dry runs. They later become tasks of the step,
+    /// ahead of this one.
     pub(super) previews: Vec<Task>,
 }
 
@@ -350,7 +353,7 @@ impl Task {
         &self.subject
     }
 
-    /// The versions and the deadline of the task's nodes or kube-proxies.
+    /// The version change of the task's nodes or kube-proxies, with the control plane upgrade before which it must be done.
     pub fn moves(&self) -> Option<&PoolMove> {
         self.moves.as_ref()
     }
@@ -362,7 +365,7 @@ impl Task {
     }
 
     /// Whether the task moves nodes of this pool; `None` if it moves no nodes.
-    pub(crate) fn moves_pool(&self, pool: Option<&str>) -> Option<bool> {
+    pub(crate) fn moves_nodes_of_pool(&self, pool: Option<&str>) -> Option<bool> {
         match &self.subject {
             Subject::Pools(pools) => Some(pools.iter().any(|it| it.as_deref() == pool)),
             _ => self.moves.as_ref().map(|moves| moves.name() == pool),
@@ -373,7 +376,7 @@ impl Task {
         &self.parts
     }
 
-    pub(super) fn with_previews_first(mut self) -> impl Iterator<Item = Self> {
+    pub(super) fn into_previews_then_task(mut self) -> impl Iterator<Item = Self> {
         std::mem::take(&mut self.previews).into_iter().chain([self])
     }
 
@@ -398,7 +401,7 @@ impl Task {
         self.tested
     }
 
-    pub(crate) fn purpose(&self) -> Purpose {
+    pub(crate) fn purpose(&self) -> TaskPurpose {
         self.purpose
     }
 
@@ -419,7 +422,7 @@ impl Task {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Subject {
-    /// The cluster as a whole, before the first step or after the last.
+    /// The cluster as a whole, as for the checks before the first step and after the last.
     Cluster,
     ControlPlane,
     /// One control-plane node.

@@ -3,59 +3,61 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::batch::NodeBatch;
-use super::cluster::{Cluster, split_by_key};
-use super::deadline::Deadlines;
-use super::draft::{TaskDraft, Uncordons};
-use super::hosts::Hosts;
+use super::cluster::{SimulatedCluster, split_by_key};
+use super::deadline::StepDeadlines;
+use super::draft::{TaskDraft, UncordonAfterDrain};
+use super::hosts::CommandHosts;
 use super::model::{Subject, Task};
-use super::script::Script;
+use super::script::RunbookWriter;
 use super::selection;
-use super::wait::Wait;
+use super::wait::WaitCommands;
 use super::{cordoned, k0s, kubeadm, loops, procedure, quorum, release, talos};
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
-use crate::platforms::{Back, Follows, Procedure, Reach, Row, general};
+use crate::platforms::{
+    FollowsControlPlane, NodeRollback, SpecialProcedure, TaskScope, TaskTemplate, general,
+};
 
 /// The tasks that move `nodes` in this step, and the other nodes that their commands also replace. The moves are recorded
 /// in `cluster`.
-pub(super) fn node_tasks(
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
-    deadlines: &Deadlines<'_>,
+pub(super) fn node_tasks_and_replaced_nodes(
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    deadlines: &StepDeadlines<'_>,
     nodes: &[usize],
 ) -> (Vec<Task>, Vec<usize>) {
     let to = deadlines.step.to;
-    let for_all = talos::row_for_all_kubelets(cluster, nodes, to);
-    let row_of = |cluster: &Cluster<'_>, node| match cluster.direction {
-        _ if cluster.was_moved_early_to(node, to) => &general::ONLY_WAIT,
+    let for_all = talos::template_if_step_upgrades_all_kubelets(cluster, nodes, to);
+    let row_of = |cluster: &SimulatedCluster<'_>, node| match cluster.direction {
+        _ if cluster.reached_minor_as_side_effect(node, to) => &general::ONLY_WAIT,
         _ if let Some(row) = for_all
             && talos::manages_node(cluster, node) =>
         {
             row
         }
-        Direction::Down => rollback_row(cluster, node),
-        Direction::Up => upgrade_row(cluster, node, to),
+        Direction::Down => node_rollback_template(cluster, node),
+        Direction::Up => node_upgrade_template(cluster, node, to),
     };
     cluster.node_steps += 1;
-    let are_many = cordoned::cordoned_hosts(cluster).len() > selection::MOST_NAMES;
-    let is_cordoned = |cluster: &Cluster<'_>, node| {
+    let are_many = cordoned::cordoned_nodes_to_uncordon(cluster).len() > selection::MOST_NAMES;
+    let is_cordoned = |cluster: &SimulatedCluster<'_>, node| {
         cluster.node(node).cordoned
-            && row_of(cluster, node).reach == Reach::DrainedHosts
-            && !cluster.node(node).is_leaving()
+            && row_of(cluster, node).reach == TaskScope::DrainedHosts
+            && !cluster.node(node).is_being_removed_or_stopped()
     };
-    let leaders = leader_by_node_of_role(cluster, nodes, to);
+    let leaders = map_nodes_to_leader_of_role_upgrade(cluster, nodes, to);
     let mut parts = split_by_key(nodes, |node| {
         let node = leaders.get(&node).copied().unwrap_or(node);
         let (own, row) = (cluster.node(node), row_of(cluster, node));
-        let is_by_host = row.is_by_host();
+        let is_by_host = row.runs_node_by_node();
         let is_back = cluster.direction == Direction::Down;
         let is_server = (is_by_host || is_back) && cluster.is_server(node);
         let alone = (is_server || is_cordoned(cluster, node) && !are_many).then_some(node);
         let host = is_by_host.then(|| (own.cordoned, is_cordoned(cluster, node), own.ready == Some(false)));
         let packages =
             (is_by_host && kubeadm::manages_node(cluster, node)).then(|| cluster.package_manager_of(node));
-        let upgrader = (cluster.upgrader(node), cluster.group_name(node));
+        let upgrader = (cluster.upgrader(node), cluster.upgrade_group_name(node));
         // A query finds the hosts of a patch by the version that they run.
         let patch = own
             .kubelet
@@ -74,7 +76,12 @@ pub(super) fn node_tasks(
     let pools = pools.map(|(place, own)| {
         (
             &cluster.node(own[0]).pool,
-            (deadlines.pool_move(cluster, &own).urgency(), place),
+            (
+                deadlines
+                    .pool_upgrade_with_deadline(cluster, &own)
+                    .urgency_sort_key(),
+                place,
+            ),
         )
     });
     let pools: BTreeMap<_, _> = pools.collect();
@@ -83,11 +90,13 @@ pub(super) fn node_tasks(
         let worker = (!cluster.is_server(node)).then(|| {
             (
                 pools[&cluster.node(node).pool],
-                cluster.release_of_node(node).filter(|_| cluster.is_patching),
+                cluster
+                    .node_release_after_steps(node)
+                    .filter(|_| cluster.is_patching),
             )
         });
         (
-            quorum::host_state(cluster, node),
+            quorum::control_plane_host_health(cluster, node),
             !is_cordoned(cluster, node),
             worker,
         )
@@ -98,7 +107,7 @@ pub(super) fn node_tasks(
     // An earlier task of this step may have carried the nodes along, so the row is chosen again.
     let (mut tasks, mut others) = (Vec::new(), Vec::new());
     for (place, part) in parts.iter().enumerate() {
-        let row = row_or_replan(cluster, row_of(cluster, part[0]), part[0], to);
+        let row = template_or_request_to_replan(cluster, row_of(cluster, part[0]), part[0], to);
         if are_many && to_uncordon.first() == Some(&place) {
             tasks.push(cordoned::uncordon_many_task(
                 cluster,
@@ -106,7 +115,8 @@ pub(super) fn node_tasks(
                 Some(cluster.control_plane),
             ));
         }
-        let (task, carried) = task_for_row(cluster, script, deadlines, row, part, are_many);
+        let (task, carried) =
+            node_task_and_nodes_taken_along(cluster, script, deadlines, row, part, are_many);
         tasks.push(task);
         others.extend(carried);
         if to_uncordon.contains(&place) && !are_many {
@@ -126,16 +136,21 @@ pub(super) fn node_tasks(
     (tasks, others)
 }
 
-/// Maps each node that a command for a whole role replaces in this step to the node whose task has that command.
-fn leader_by_node_of_role(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> BTreeMap<usize, usize> {
+/// Maps each node that a command for a whole node role (as on kOps) replaces in this step to the node whose task has that
+/// command.
+fn map_nodes_to_leader_of_role_upgrade(
+    cluster: &SimulatedCluster<'_>,
+    nodes: &[usize],
+    to: Minor,
+) -> BTreeMap<usize, usize> {
     let mut leaders = BTreeMap::new();
     for &node in nodes {
-        let batch = NodeBatch::of(cluster, node);
+        let batch = NodeBatch::usual_for_node(cluster, node);
         let is_by_role = matches!(batch, NodeBatch::Role(_)) && cluster.direction == Direction::Up;
-        if is_by_role && !cluster.was_moved_early_to(node, to) && !leaders.contains_key(&node) {
+        if is_by_role && !cluster.reached_minor_as_side_effect(node, to) && !leaders.contains_key(&node) {
             leaders.extend(
                 batch
-                    .members(cluster, node)
+                    .nodes_replaced_with(cluster, node)
                     .into_iter()
                     .map(|other| (other, node)),
             );
@@ -144,27 +159,27 @@ fn leader_by_node_of_role(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> 
     leaders
 }
 
-/// The row that upgrades a node.
-fn upgrade_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
+/// The task template for upgrading this node to `to`.
+fn node_upgrade_template(cluster: &SimulatedCluster<'_>, node: usize, to: Minor) -> &'static TaskTemplate {
     let upgrader = cluster.upgrader(node);
     if let Some(row) = upgrader.new_pool.filter(|_| cluster.needs_new_pool(node)) {
         row
-    } else if let Some(row) = cluster.stranded_row(node, to) {
+    } else if let Some(row) = cluster.manual_template_if_tool_overshoots(node, to) {
         row
-    } else if upgrader.upgrade.reach == Reach::AllNodes
+    } else if upgrader.upgrade.reach == TaskScope::AllNodes
         && cluster.would_downgrade_control_plane(cluster.control_plane)
     {
         &general::HOST
     } else if kubeadm::manages_node(cluster, node) {
-        kubeadm::kubelet_row(cluster, node, to)
+        kubeadm::kubelet_upgrade_template(cluster, node, to)
     } else {
         let server = upgrader.server.filter(|_| cluster.is_server(node));
         // The vendor completes a version with its highest patch or build, which may be above the control plane's.
-        let is_open = cluster.typed_patch_goal(to).is_none_or(|goal| {
-            !goal.release.has_build()
+        let is_open = cluster.target_if_patch_of(to).is_none_or(|goal| {
+            !goal.release.has_vendor_build()
                 && cluster
-                    .patched_control_plane(to)
-                    .is_some_and(|it| it.may_be(goal.release))
+                    .apiserver_release_after_target_patch(to)
+                    .is_some_and(|it| it.may_equal(goal.release))
         });
         // Without a version, the vendor may take that of the binary, which no node may run during an emulation.
         let mut instances = cluster.inventory.instances.iter();
@@ -176,51 +191,61 @@ fn upgrade_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
     }
 }
 
-/// Returns `row`, or the instruction to plan again if `row` sets one version for a pool in which a build is above the
-/// control plane's.
-fn row_or_replan(cluster: &Cluster<'_>, row: &'static Row, node: usize, to: Minor) -> &'static Row {
-    let newest = newest_release_set_by(cluster, row, node, to)
-        .filter(|it| row.reach == Reach::Subject && it.has_build());
-    match newest.zip(cluster.patched_control_plane(to)) {
+/// Returns `template`, or the instruction to plan again if its command sets one version for a pool in which a node has a
+/// newer build than the control plane.
+fn template_or_request_to_replan(
+    cluster: &SimulatedCluster<'_>,
+    template: &'static TaskTemplate,
+    node: usize,
+    to: Minor,
+) -> &'static TaskTemplate {
+    let newest = newest_running_release_in_scope(cluster, template, node, to)
+        .filter(|it| template.reach == TaskScope::Subject && it.has_vendor_build());
+    match newest.zip(cluster.apiserver_release_after_target_patch(to)) {
         Some((own, limit)) if own.is_above(limit) => &general::ABOVE_CONTROL_PLANE,
-        _ => row,
+        _ => template,
     }
 }
 
-/// The row that takes a node back.
-fn rollback_row(cluster: &Cluster<'_>, node: usize) -> &'static Row {
+/// The task template for downgrading this node.
+fn node_rollback_template(cluster: &SimulatedCluster<'_>, node: usize) -> &'static TaskTemplate {
     match cluster.upgrader(node).back {
         _ if cluster.is_server(node) => &general::CONTROL_PLANE_NODE_BACK,
-        Back::By(row) => row,
-        Back::WithControlPlane { .. } => &general::NODES_BACK,
+        NodeRollback::By(row) => row,
+        NodeRollback::WithControlPlane { .. } => &general::NODES_BACK,
     }
 }
 
-/// The task for nodes with one row, and the other nodes that its command takes along.
-fn task_for_row(
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
-    deadlines: &Deadlines<'_>,
-    row: &'static Row,
+/// Writes the task for `nodes`, which share one template. Also returns the other nodes that its command upgrades with them.
+fn node_task_and_nodes_taken_along(
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    deadlines: &StepDeadlines<'_>,
+    template: &'static TaskTemplate,
     nodes: &[usize],
-    many_are_cordoned: bool,
+    too_many_cordoned_to_name: bool,
 ) -> (Task, Vec<usize>) {
     let (first, planned) = (nodes[0], deadlines.step.to);
     let (own, upgrader) = (cluster.node(first), cluster.upgrader(first));
     let is_up = cluster.direction == Direction::Up;
-    let is_only_wait = row.reach == Reach::Nothing;
-    let takes_latest =
-        is_up && !is_only_wait && upgrader.takes_latest && cluster.stranded_row(first, planned).is_none();
+    let is_only_wait = template.reach == TaskScope::Nothing;
+    let takes_latest = is_up
+        && !is_only_wait
+        && upgrader.takes_latest
+        && cluster
+            .manual_template_if_tool_overshoots(first, planned)
+            .is_none();
     let to = if takes_latest {
         cluster.control_plane.max(planned)
     } else {
         planned
     };
-    let moves = deadlines.pool_move(cluster, nodes);
+    let moves = deadlines.pool_upgrade_with_deadline(cluster, nodes);
     let before = if is_up { moves.highest } else { moves.lowest };
     let skips_minors = is_up && moves.lowest.next() < to;
-    let is_single = cluster.is_server(first) || (own.pool.is_none() || own.cordoned) && row.is_by_host();
-    let is_alone = nodes.len() == 1 && is_single && (row.is_by_host() || !is_up);
+    let is_single =
+        cluster.is_server(first) || (own.pool.is_none() || own.cordoned) && template.runs_node_by_node();
+    let is_alone = nodes.len() == 1 && is_single && (template.runs_node_by_node() || !is_up);
     let pools = cluster.split_by_pool(nodes);
     let subject = if is_alone {
         Subject::Node(own.name.clone())
@@ -229,36 +254,36 @@ fn task_for_row(
     } else {
         Subject::Pool
     };
-    let mut draft = TaskDraft::new(row, subject, to);
-    draft.newest = newest_release_set_by(cluster, row, first, to);
+    let mut draft = TaskDraft::new(template, subject, to);
+    draft.newest = newest_running_release_in_scope(cluster, template, first, to);
     draft.is_vendors_choice = cluster.vendor_chooses_patch(Some(first));
     draft
-        .words
+        .placeholders
         .push(("control-plane", cluster.control_plane.to_string()));
-    let group = cluster.group_name(first).or(own.pool.as_deref());
+    let group = cluster.upgrade_group_name(first).or(own.pool.as_deref());
     draft
-        .words
-        .extend(group.map(|name| ("group", script.safe_name(name))));
+        .placeholders
+        .extend(group.map(|name| ("group", script.name_as_shell_word(name))));
     if is_up && cluster.is_server(first) {
         draft.warning = cluster.distribution().server_warning;
     } else if is_up {
-        k0s::warn_of_worker_config(&mut draft, cluster);
+        k0s::warn_that_worker_needs_config_map(&mut draft, cluster);
     }
     if to != planned {
         draft.add_note(general::ALWAYS_LATEST, [("planned", planned.to_string())]);
     }
-    if let Some(note) = row.if_crossing
+    if let Some(note) = template.if_crossing
         && moves.lowest.number() < note.minor
         && note.minor <= to.number()
     {
         draft.add_note(note.text, []);
     }
     let has_rollout = deadlines.rest.has_rollout;
-    if row.is_by_host() {
-        prepare_host_loop(&mut draft, cluster, script, nodes, many_are_cordoned);
+    if template.runs_node_by_node() {
+        prepare_node_by_node_commands(&mut draft, cluster, script, nodes, too_many_cordoned_to_name);
         if cluster.is_server(first) {
             let of_step = cluster.indices_of(&deadlines.step.nodes);
-            quorum::wait_for_other_hosts(&mut draft, (cluster, script), first, &of_step);
+            quorum::add_wait_for_other_control_plane_hosts(&mut draft, (cluster, script), first, &of_step);
         } else if upgrader.is_unknown {
             draft.ending = if has_rollout {
                 general::OR_REPLACED_IN_ROLLOUT
@@ -266,102 +291,116 @@ fn task_for_row(
                 general::OR_REPLACED
             };
         }
-    } else if !is_only_wait && row.procedure != Procedure::WorkerPlay && !cluster.needs_new_pool(first) {
-        add_upgrader_notes(&mut draft, cluster, script, nodes, skips_minors);
+    } else if !is_only_wait
+        && template.procedure != SpecialProcedure::WorkerPlay
+        && !cluster.needs_new_pool(first)
+    {
+        add_notes_for_tool_upgraded_nodes(&mut draft, cluster, script, nodes, skips_minors);
     }
     procedure::add_platform_details_to_node_task(&mut draft, cluster, script, nodes, has_rollout);
     if kubeadm::manages_node(cluster, first) {
         kubeadm::add_node_notes(&mut draft, cluster, nodes);
     }
-    if row.renames_nodes {
+    if template.renames_nodes {
         draft
             .notes
             .extend((is_up && has_rollout).then_some(general::RENAMED_IN_ROLLOUT));
         cluster.record_replacement(nodes);
     }
-    cluster.record_planned_move(nodes, planned);
+    cluster.record_planned_node_version(nodes, planned);
     let others = if is_only_wait {
         Vec::new()
     } else {
-        move_rest_of_batch(&mut draft, cluster, script, nodes)
+        record_and_note_nodes_taken_along(&mut draft, cluster, script, nodes)
     };
     if !is_alone {
-        note_rest_of_pool(&mut draft, cluster, &[nodes, &others].concat());
+        note_effect_on_rest_of_pool(&mut draft, cluster, &[nodes, &others].concat());
     }
-    let mut wait = Wait::default();
+    let mut wait = WaitCommands::default();
     // A replacement has a new name, so the ending for a worker that may be replaced waits for the pool.
     if is_alone && draft.ending.is_empty() {
-        let name = script.safe_name(&own.name);
-        wait.add_host(cluster, (first, &name), to);
-        draft.hosts = Some(Hosts::One(name));
+        let name = script.name_as_shell_word(&own.name);
+        wait.add_conditions_for_host(cluster, (first, &name), to);
+        draft.hosts = Some(CommandHosts::One(name));
     } else {
         // The wait for a role selects the nodes of its other upgraders too.
         let (awaited, led): (Vec<usize>, Vec<usize>) = nodes
             .iter()
             .partition(|&&node| cluster.upgrader(node) == upgrader);
         wait.nodes += led.len();
-        wait.add_nodes((cluster, script), &awaited, (before, to));
+        wait.add_conditions_for_nodes((cluster, script), &awaited, (before, to));
     }
     draft.wait_for(wait);
     draft.moves = Some(moves);
     (script.write_task_with_precautions(draft), others)
 }
 
-/// The highest release of the minor `to` that runs today on anything whose version the row sets together with this node's.
-fn newest_release_set_by(cluster: &Cluster<'_>, row: &Row, node: usize, to: Minor) -> Option<Release> {
-    let of = |nodes: Vec<usize>| nodes.into_iter().flat_map(|node| cluster.releases_today(node));
-    match row.reach {
-        Reach::AllNodes => release::newest_of_minor(
-            of(cluster.real_nodes().collect()).chain(cluster.control_plane_releases()),
+/// The highest release of the minor `to` that runs today on anything that the template's command upgrades together with
+/// this node.
+fn newest_running_release_in_scope(
+    cluster: &SimulatedCluster<'_>,
+    template: &TaskTemplate,
+    node: usize,
+    to: Minor,
+) -> Option<Release> {
+    let of = |nodes: Vec<usize>| {
+        nodes
+            .into_iter()
+            .flat_map(|node| cluster.node_releases_today(node))
+    };
+    match template.reach {
+        TaskScope::AllNodes => release::newest_of_minor(
+            of(cluster.non_virtual_nodes().collect()).chain(cluster.control_plane_releases()),
             to,
         ),
-        Reach::Subject if cluster.upgrader(node).has_one_image => release::newest_of_minor(
+        TaskScope::Subject if cluster.upgrader(node).has_one_image => release::newest_of_minor(
             of(cluster.nodes_in_pool(cluster.node(node).pool.as_deref()).to_vec()),
             to,
         ),
-        Reach::Subject => {
-            release::newest_of_minor(of(NodeBatch::of(cluster, node).members(cluster, node)), to)
-        }
-        Reach::Hosts | Reach::DrainedHosts | Reach::Nothing => None,
+        TaskScope::Subject => release::newest_of_minor(
+            of(NodeBatch::usual_for_node(cluster, node).nodes_replaced_with(cluster, node)),
+            to,
+        ),
+        TaskScope::Hosts | TaskScope::DrainedHosts | TaskScope::Nothing => None,
     }
 }
 
-fn prepare_host_loop(
+fn prepare_node_by_node_commands(
     draft: &mut TaskDraft,
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     nodes: &[usize],
-    many_are_cordoned: bool,
+    too_many_cordoned_to_name: bool,
 ) {
     let first = cluster.node(nodes[0]);
-    let hosts = loops::loop_hosts(cluster, script, nodes);
-    if draft.row.reach == Reach::DrainedHosts {
-        let new = cluster.record_drain(nodes);
+    let hosts = loops::hosts_for_shell_loop(cluster, script, nodes);
+    if draft.template.reach == TaskScope::DrainedHosts {
+        let new = cluster.record_drain_and_return_newly_drained(nodes);
         if !new.is_empty() {
             let named = match hosts {
-                Hosts::Query(_) => hosts.clone(),
-                _ => loops::loop_hosts(cluster, script, &new),
+                CommandHosts::Query(_) => hosts.clone(),
+                _ => loops::hosts_for_shell_loop(cluster, script, &new),
             };
             cluster.drained.push(named);
         }
     }
     draft.hosts = Some(hosts);
     draft.packages = cluster.package_manager_of(nodes[0]);
-    if first.cordoned && draft.row.reach == Reach::DrainedHosts {
-        let (uncordons, note) = if first.is_leaving() {
-            (Uncordons::Never, general::LEAVES_CORDONED)
-        } else if many_are_cordoned {
+    if first.cordoned && draft.template.reach == TaskScope::DrainedHosts {
+        let (uncordons, note) = if first.is_being_removed_or_stopped() {
+            (UncordonAfterDrain::Never, general::LEAVES_CORDONED)
+        } else if too_many_cordoned_to_name {
             // Their checkbox follows the last block, and by then the drains would have cordoned all of them.
-            (Uncordons::IfSchedulable, general::UNCORDONS_SCHEDULABLE)
+            (UncordonAfterDrain::IfSchedulable, general::UNCORDONS_SCHEDULABLE)
         } else {
-            (Uncordons::Never, general::STAYS_CORDONED)
+            (UncordonAfterDrain::Never, general::STAYS_CORDONED)
         };
         draft.uncordons = uncordons;
         draft.notes.push(note);
     }
-    if draft.row.reach == Reach::DrainedHosts {
+    if draft.template.reach == TaskScope::DrainedHosts {
         draft.add_note(general::DRAIN_MAY_HANG, []);
-        note_workers_without_room(draft, cluster, script, nodes);
+        warn_if_pods_have_nowhere_to_go(draft, cluster, script, nodes);
     }
 
     if first.ready == Some(false) {
@@ -369,43 +408,46 @@ fn prepare_host_loop(
     }
 }
 
-/// Adds a warning that names the drained `nodes` whose pods have nowhere to go.
-pub(super) fn note_workers_without_room(
+/// Adds a warning that names those of the drained `nodes` whose pods no other node can take.
+pub(super) fn warn_if_pods_have_nowhere_to_go(
     draft: &mut TaskDraft,
-    cluster: &Cluster<'_>,
-    script: &mut Script,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     nodes: &[usize],
 ) {
     let mut without_room = nodes.to_vec();
-    without_room.retain(|&node| is_only_worker(cluster, node, nodes.len() == 1));
+    without_room.retain(|&node| no_other_node_takes_pods(cluster, node, nodes.len() == 1));
     if !without_room.is_empty() {
         // A runbook has each caveat once, so the name also keeps that of another node.
         let this = if nodes.len() == 1 { "this one, " } else { "" };
-        let names = script.name_list(cluster, &without_room);
+        let names = script.node_names_as_markdown(cluster, &without_room);
         draft.add_note(general::ONLY_WORKER, [("workers", format!("{this}{names}"))]);
     }
 }
 
 /// Whether no other node takes the pods of the `drained` one. `is_drained_alone` is whether its task drains no other node.
-fn is_only_worker(cluster: &Cluster<'_>, drained: usize, is_drained_alone: bool) -> bool {
+fn no_other_node_takes_pods(cluster: &SimulatedCluster<'_>, drained: usize, is_drained_alone: bool) -> bool {
     // The block that has upgraded a node has also waited until it is Ready.
     let is_open = |node: usize| {
-        (!cluster.node(node).is_not_ready() || cluster.has_moved(node))
-            && !cordoned::stays_cordoned(cluster, node, cluster.control_plane)
+        (!cluster.node(node).is_not_ready() || cluster.has_changed_version(node))
+            && !cordoned::is_cordoned_and_too_new(cluster, node, cluster.control_plane)
     };
     let own = cluster.node(drained);
     if cluster.pod_hosts.takes_pods(own) && (is_drained_alone || is_open(drained)) {
-        return !cluster.room_for_pods().indices_for_pods_of(own).any(is_open);
+        return !cluster
+            .drain_destinations()
+            .node_indices_admitting_pods_of(own)
+            .any(is_open);
     }
     let is_alike = |&node: &usize| cluster.node(node).is_windows() == own.is_windows();
-    is_drained_alone && cluster.real_nodes().filter(is_alike).eq([drained])
+    is_drained_alone && cluster.non_virtual_nodes().filter(is_alike).eq([drained])
 }
 
 /// Adds the notes for nodes that a tool or provider upgrades, and not a loop over hosts.
-fn add_upgrader_notes(
+fn add_notes_for_tool_upgraded_nodes(
     draft: &mut TaskDraft,
-    cluster: &Cluster<'_>,
-    script: &mut Script,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     nodes: &[usize],
     skips_minors: bool,
 ) {
@@ -413,7 +455,7 @@ fn add_upgrader_notes(
     if let Some((key, note)) = upgrader.if_labelled
         && let Some(value) = nodes.iter().find_map(|&node| cluster.node(node).label(key))
     {
-        draft.add_note(note, [("label", script.safe_name(value))]);
+        draft.add_note(note, [("label", script.name_as_shell_word(value))]);
     }
     if let Some(note) = upgrader.if_skipping.filter(|_| skips_minors) {
         draft.add_note(note, []);
@@ -422,39 +464,40 @@ fn add_upgrader_notes(
     draft.notes.extend(upgrader.if_below.filter(|_| is_below));
     draft
         .notes
-        .extend(upgrader.if_patch.filter(|_| cluster.has_typed_patch(draft.to)));
+        .extend(upgrader.if_patch.filter(|_| cluster.target_is_patch_of(draft.to)));
     let is_whole = first.pool.is_some() && cluster.nodes_in_pool(first.pool.as_deref()).len() == nodes.len();
-    let is_named = draft.subject != Subject::Pool || NodeBatch::of(cluster, nodes[0]) != NodeBatch::Hosts;
-    let is_chosen = !upgrader.is_automatic() && draft.row.reach != Reach::AllNodes;
+    let is_named =
+        draft.subject != Subject::Pool || NodeBatch::usual_for_node(cluster, nodes[0]) != NodeBatch::Hosts;
+    let is_chosen = !upgrader.is_automatic() && draft.template.reach != TaskScope::AllNodes;
     if !is_whole && !is_named && is_chosen && !nodes.iter().any(|&node| cluster.may_be_renamed(node)) {
         draft.add_note(
             general::THESE_NODES,
-            [("nodes", script.name_list(cluster, nodes))],
+            [("nodes", script.node_names_as_markdown(cluster, nodes))],
         );
     }
 }
 
-/// Says what the task does to the other nodes of its batch or pool, if it names only some.
-fn note_rest_of_pool(draft: &mut TaskDraft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
+/// If the task upgrades only some nodes of a pool, group or role, adds a note that says whether it may replace the others.
+fn note_effect_on_rest_of_pool(draft: &mut TaskDraft, cluster: &mut SimulatedCluster<'_>, nodes: &[usize]) {
     let (own, upgrader) = (cluster.node(nodes[0]), cluster.upgrader(nodes[0]));
-    let batch = NodeBatch::of_row(cluster, draft.row, nodes[0]);
+    let batch = NodeBatch::for_template_and_node(cluster, draft.template, nodes[0]);
     let mut rest = match batch {
-        _ if upgrader.is_automatic() || draft.row.reach == Reach::Nothing => return,
+        _ if upgrader.is_automatic() || draft.template.reach == TaskScope::Nothing => return,
         NodeBatch::Hosts if own.pool.is_some() => cluster.nodes_in_pool(own.pool.as_deref()).to_vec(),
         NodeBatch::Hosts | NodeBatch::AllNodes => return,
-        NodeBatch::Group | NodeBatch::Role(_) => batch.members(cluster, nodes[0]),
+        NodeBatch::Group | NodeBatch::Role(_) => batch.nodes_replaced_with(cluster, nodes[0]),
     };
     let named: BTreeSet<&usize> = nodes.iter().collect();
     rest.retain(|node| !named.contains(node));
-    let note = if batch == NodeBatch::Hosts && upgrader.follows == Follows::Never {
+    let note = if batch == NodeBatch::Hosts && upgrader.follows == FollowsControlPlane::Never {
         general::REST_STAYS
     } else {
-        let counted = cluster.count_new_upgrades(&rest, draft.to);
+        let counted = cluster.add_to_totals_and_count_new_upgrades(&rest, draft.to);
         match batch {
             NodeBatch::Role(_) => cluster.rest_of_roles += counted,
             _ => cluster.rest_of_pools += counted,
         }
-        batch.note_for_current_members()
+        batch.note_that_current_nodes_may_be_replaced()
     };
     let outside = rest
         .iter()
@@ -483,27 +526,31 @@ fn other_nodes_phrase(count: usize) -> Option<String> {
     }
 }
 
-/// Records and returns the nodes that the task moves beyond the plan, and adds a note about them.
-fn move_rest_of_batch(
+/// Records and returns the older nodes that the task's command upgrades besides `nodes`, because they are in the same group
+/// or role, or it acts on all nodes. Adds a note about them.
+fn record_and_note_nodes_taken_along(
     draft: &mut TaskDraft,
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
     nodes: &[usize],
 ) -> Vec<usize> {
     let (upgrader, to) = (cluster.upgrader(nodes[0]), draft.to);
-    let batch = NodeBatch::of_row(cluster, draft.row, nodes[0]);
+    let batch = NodeBatch::for_template_and_node(cluster, draft.template, nodes[0]);
     if upgrader.takes_latest {
-        cluster.record_unplanned_move(nodes, to);
+        cluster.record_node_version_as_side_effect(nodes, to);
     }
-    let mut others = batch.members(cluster, nodes[0]);
-    others.retain(|&node| cluster.is_short_of(node, to));
-    if let Some(note) = batch.note_for_older_members().filter(|_| !others.is_empty()) {
+    let mut others = batch.nodes_replaced_with(cluster, nodes[0]);
+    others.retain(|&node| cluster.node_has_not_reached(node, to));
+    if let Some(note) = batch
+        .note_that_older_nodes_are_replaced()
+        .filter(|_| !others.is_empty())
+    {
         let noun = if others.len() == 1 { "node" } else { "nodes" };
         draft.add_note(note, [("others", format!("{} more {noun}", others.len()))]);
     }
-    cluster.record_unplanned_move(&others, to);
+    cluster.record_node_version_as_side_effect(&others, to);
     if batch == NodeBatch::AllNodes && talos::manages_node(cluster, nodes[0]) {
-        talos::prepare_upgrade_k8s(draft, cluster, script, to);
+        talos::prepare_talosctl_upgrade_k8s(draft, cluster, script, to);
     }
     others
 }

@@ -1,37 +1,38 @@
 //! A block that restarts a part of one control-plane host needs the other hosts to serve meanwhile. `--exclude` does not
 //! apply: an excluded host is still a member of etcd.
 
-use super::cluster::{Cluster, Host};
+use super::cluster::{ControlPlaneHost, SimulatedCluster};
 use super::draft::TaskDraft;
-use super::script::Script;
+use super::script::RunbookWriter;
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
-use crate::inventory::runs::Down;
+use crate::inventory::runs::DownReason;
 use crate::platforms::general;
 
-/// The health of a control-plane host. Hosts get their blocks in the order of these variants.
+/// The health of a control plane node. The runbook upgrades these nodes in the order of the variants.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum State {
-    /// The host is Ready, and its member of etcd is down or missing. So its restart certainly costs no quorum.
+pub(super) enum HostHealth {
+    /// The node is Ready, and its member of etcd is down or missing. So restarting it certainly costs etcd no quorum.
     WithoutEtcd,
     NotReady,
     WithoutApiserver,
     Unwell,
     Healthy,
-    /// The host is NotReady, and no Ready host runs a kube-apiserver. So it may be the one that answers.
+    /// The host is NotReady, and no Ready host runs a kube-apiserver. So its kube-apiserver may be the one that serves the
+    /// cluster.
     MayServe,
 }
 
 /// The control-plane hosts, with their minors at the beginning of a step.
-pub(super) fn control_plane_hosts(cluster: &Cluster<'_>) -> Vec<Host> {
+pub(super) fn control_plane_hosts(cluster: &SimulatedCluster<'_>) -> Vec<ControlPlaneHost> {
     let is_set_aside = |node| {
         cluster.platform.has_control_nodes
             && cluster.node(node).excluded
-            && Down::of(cluster.node(node)).is_some()
+            && DownReason::of_not_ready_node(cluster.node(node)).is_some()
             && !cluster.restarted.contains(&node)
     };
     let nodes = cluster
-        .real_nodes()
+        .non_virtual_nodes()
         .filter(|&node| cluster.is_server(node) && !is_set_aside(node));
     let hosts = nodes.map(|node| {
         let minors = instances_on(cluster, node).map(|it| it.version.as_ref().and(it.effective()));
@@ -39,34 +40,36 @@ pub(super) fn control_plane_hosts(cluster: &Cluster<'_>) -> Vec<Host> {
         let of_missing = || {
             let own = cluster.node(node);
             own.kubelet_minor()
-                .filter(|_| own.has_apiserver && cluster.health.pods_missing_on(own).is_some())
+                .filter(|_| own.has_apiserver && cluster.health.static_pods_missing_on(own).is_some())
         };
-        Host {
+        ControlPlaneHost {
             node,
             control_plane: minors
                 .min()
                 .unwrap_or_else(of_missing)
-                .map(|today| cluster.minor_after_steps(today)),
-            kubelet: cluster.minor_of_node(node),
+                .map(|today| cluster.control_plane_pod_minor_after_steps(today)),
+            kubelet: cluster.node_minor_after_steps(node),
         }
     });
     hosts.collect()
 }
 
-/// Lets the block for `host` begin with a wait for the other hosts. `hosts_in_step` are the nodes with a block in this step.
-pub(super) fn wait_for_other_hosts(
+/// Makes the commands for the control plane node `host` begin with a wait until the other such nodes run. `hosts_in_step`
+/// are the nodes that have commands in this step.
+pub(super) fn add_wait_for_other_control_plane_hosts(
     draft: &mut TaskDraft,
-    (cluster, script): (&mut Cluster<'_>, &mut Script),
+    (cluster, script): (&mut SimulatedCluster<'_>, &mut RunbookWriter),
     host: usize,
     hosts_in_step: &[usize],
 ) {
-    let before = host_state(cluster, host);
+    let before = control_plane_host_health(cluster, host);
     cluster.restarted.insert(host);
     let is_needed = |other: usize| match before {
-        State::WithoutEtcd => false,
+        HostHealth::WithoutEtcd => false,
         // Its own member may still run, and then be needed for the quorum while another is away.
-        State::NotReady => {
-            host_state(cluster, other) == State::WithoutEtcd && !hosts_in_step.contains(&other)
+        HostHealth::NotReady => {
+            control_plane_host_health(cluster, other) == HostHealth::WithoutEtcd
+                && !hosts_in_step.contains(&other)
         }
         _ => true,
     };
@@ -76,15 +79,15 @@ pub(super) fn wait_for_other_hosts(
         .filter(|it| it.node != host && is_needed(it.node))
     {
         let own = cluster.node(other.node);
-        let name = script.safe_name(&own.name);
+        let name = script.name_as_shell_word(&own.name);
         // Two unwell hosts would otherwise wait for each other.
         let later = hosts_in_step
             .contains(&other.node)
-            .then(|| host_state(cluster, other.node));
-        if later == Some(State::MayServe) {
+            .then(|| control_plane_host_health(cluster, other.node));
+        if later == Some(HostHealth::MayServe) {
             continue;
         }
-        let is_mended_later = matches!(later, Some(State::WithoutApiserver | State::Unwell));
+        let is_mended_later = matches!(later, Some(HostHealth::WithoutApiserver | HostHealth::Unwell));
         if let Some(minor) = other.control_plane.filter(|_| !is_mended_later) {
             draft
                 .others_run
@@ -95,54 +98,58 @@ pub(super) fn wait_for_other_hosts(
         draft.others_run.names_excluded_host |= own.excluded;
     }
     // A host that has just gone down still shows as Ready, and kubeadm itself asks only for a quorum.
-    draft.others_run.outlast_host_restart();
+    draft.others_run.add_settle_time_for_host_restart();
     draft
         .notes
         .extend((!draft.others_run.is_empty()).then_some(general::OTHERS_RUN));
     // The block of a host that is down may have no check, but is the first that can fail.
     if cluster.hosts.len() > 1 {
         draft.notes.push(general::GONE_FOR_GOOD);
-        let is_down = matches!(before, State::NotReady | State::MayServe);
+        let is_down = matches!(before, HostHealth::NotReady | HostHealth::MayServe);
         draft.notes.extend(is_down.then_some(general::MAY_BE_LOST));
     }
 }
 
-/// The health of a host today, or healthy once a block has restarted it. A worker counts as healthy.
-pub(super) fn host_state(cluster: &Cluster<'_>, node: usize) -> State {
+/// The health of a control plane node today, or healthy once the runbook's commands have restarted it. A worker counts as
+/// healthy.
+pub(super) fn control_plane_host_health(cluster: &SimulatedCluster<'_>, node: usize) -> HostHealth {
     let (own, health) = (cluster.node(node), &cluster.health);
     if !cluster.is_server(node) || cluster.restarted.contains(&node) {
-        State::Healthy
-    } else if Down::of(own).is_some() {
+        HostHealth::Healthy
+    } else if DownReason::of_not_ready_node(own).is_some() {
         let serves = |other: usize| {
             let own = cluster.node(other);
             own.has_apiserver && !own.is_not_ready() && !lacks_apiserver(cluster, other)
         };
-        if !own.has_apiserver || cluster.real_nodes().any(serves) {
-            State::NotReady
+        if !own.has_apiserver || cluster.non_virtual_nodes().any(serves) {
+            HostHealth::NotReady
         } else {
-            State::MayServe
+            HostHealth::MayServe
         }
     } else if health.why_etcd_is_down_on(own).is_some() {
-        State::WithoutEtcd
+        HostHealth::WithoutEtcd
     } else if lacks_apiserver(cluster, node) {
-        State::WithoutApiserver
-    } else if health.pods_missing_on(own).is_some()
+        HostHealth::WithoutApiserver
+    } else if health.static_pods_missing_on(own).is_some()
         || instances_on(cluster, node).any(|it| health.why_instance_is_down(it).is_some())
     {
-        State::Unwell
+        HostHealth::Unwell
     } else {
-        State::Healthy
+        HostHealth::Healthy
     }
 }
 
-fn lacks_apiserver(cluster: &Cluster<'_>, node: usize) -> bool {
+fn lacks_apiserver(cluster: &SimulatedCluster<'_>, node: usize) -> bool {
     let mut own = instances_on(cluster, node).filter(|it| it.component == Component::KubeApiserver);
-    let missing = cluster.health.pods_missing_on(cluster.node(node));
+    let missing = cluster.health.static_pods_missing_on(cluster.node(node));
     own.any(|it| cluster.health.why_instance_is_down(it).is_some())
         || missing.is_some_and(|it| it.components.contains(&Component::KubeApiserver))
 }
 
-fn instances_on<'a>(cluster: &Cluster<'a>, node: usize) -> impl Iterator<Item = &'a Instance> + use<'a> {
+fn instances_on<'a>(
+    cluster: &SimulatedCluster<'a>,
+    node: usize,
+) -> impl Iterator<Item = &'a Instance> + use<'a> {
     let (all, name) = (cluster.inventory.instances.iter(), &cluster.node(node).name);
     all.filter(move |it| it.node.as_ref() == Some(name) && it.component != Component::CloudControllerManager)
 }

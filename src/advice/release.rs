@@ -5,28 +5,28 @@ use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::inventory::{InstanceSource, Inventory};
-use crate::policy::goal::Goal;
+use crate::policy::goal::TargetVersion;
 
-pub(super) struct Releases {
-    /// The goal, if it has a patch.
-    typed: Option<Goal>,
+pub(super) struct ReleaseChooser {
+    /// The target version, if `--target` names a patch.
+    typed: Option<TargetVersion>,
     /// The patches that the cluster itself shows of its kube-apiservers.
     running: Vec<Release>,
 }
 
-impl Releases {
-    pub(super) fn new(inventory: &Inventory, goal: &Goal) -> Self {
+impl ReleaseChooser {
+    pub(super) fn new(inventory: &Inventory, goal: &TargetVersion) -> Self {
         let instances = inventory.instances.iter();
         let shown = instances
             .filter(|it| it.component == Component::KubeApiserver && it.from != InstanceSource::Given);
-        let running = shown.filter_map(|it| it.version.as_ref().map(Release::of_image));
+        let running = shown.filter_map(|it| it.version.as_ref().map(Release::of_image_tag));
         Self {
             typed: goal.release.has_patch().then(|| goal.clone()),
             running: running.filter(|it| it.has_patch()).collect(),
         }
     }
 
-    pub(super) fn typed_patch_goal(&self, minor: Minor) -> Option<&Goal> {
+    pub(super) fn target_if_patch_of(&self, minor: Minor) -> Option<&TargetVersion> {
         self.typed.as_ref().filter(|goal| goal.minor() == minor)
     }
 
@@ -35,14 +35,18 @@ impl Releases {
         self.running.iter().copied().filter(|it| it.minor == minor).min()
     }
 
-    /// The release to install; `None` if the operator chooses it. `newest` is the highest one of that minor among all
-    /// that the command sets.
-    pub(super) fn to_install(&self, minor: Minor, newest: Option<Release>) -> Option<Release> {
+    /// The release of this minor that a command installs; `None` if the operator chooses the patch. `newest_running` is the
+    /// highest release of that minor on anything that the command sets, which must not be downgraded.
+    pub(super) fn release_to_install(
+        &self,
+        minor: Minor,
+        newest_running: Option<Release>,
+    ) -> Option<Release> {
         let wanted = self
-            .typed_patch_goal(minor)
+            .target_if_patch_of(minor)
             .map(|goal| goal.release)
             .or_else(|| self.lowest_running_patch(minor));
-        newest
+        newest_running
             .filter(|it| wanted.is_none_or(|wanted| it.is_above(wanted)))
             .or(wanted)
     }

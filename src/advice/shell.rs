@@ -38,8 +38,8 @@ pub(super) fn split_words(line: &str) -> Vec<&str> {
     words
 }
 
-/// The command with double quotes around each word that has a variable or a `*`, and no quotes yet.
-pub(super) fn quoted(line: &str) -> String {
+/// The command with double quotes added around each word that has a variable or a `*` and is not quoted yet.
+pub(super) fn quote_variables_and_globs(line: &str) -> String {
     let words = split_words(line).into_iter().map(|word| {
         if word.contains(['$', '*']) && !word.contains(['\'', '"']) {
             format!("\"{word}\"")
@@ -51,7 +51,7 @@ pub(super) fn quoted(line: &str) -> String {
 }
 
 /// The command, indented, on as many lines as it needs. An option stays on the line of its value.
-pub(super) fn wrapped(line: &str, indent: usize) -> String {
+pub(super) fn wrap_long_command(line: &str, indent: usize) -> String {
     let mut text = " ".repeat(indent);
     if indent + line.len() <= WIDTH {
         return text + line;
@@ -79,7 +79,8 @@ pub(super) fn wrapped(line: &str, indent: usize) -> String {
     text
 }
 
-/// The names as one word, separated by commas. A long list goes on in the next line, for a reader that ignores blanks.
+/// The names as one shell word, separated by commas. A long list continues on the next line, so the program that reads it
+/// must ignore blanks.
 pub(super) fn comma_list(names: impl Iterator<Item = String>) -> String {
     let mut lines: Vec<String> = Vec::new();
     for name in names {
@@ -94,7 +95,8 @@ pub(super) fn comma_list(names: impl Iterator<Item = String>) -> String {
     }
 }
 
-/// The names of the operator's variables in a text. Those of the block itself are in lower case.
+/// The names of the upper-case shell variables in a text, which the operator sets. Variables that the commands set
+/// themselves are in lower case.
 pub(super) fn variable_names(text: &str) -> BTreeSet<&str> {
     let is_name = |c: char| c == '_' || c.is_ascii_uppercase() || c.is_ascii_digit();
     let names = text.split('$').skip(1);
@@ -103,20 +105,26 @@ pub(super) fn variable_names(text: &str) -> BTreeSet<&str> {
 }
 
 /// The commands as one block: each runs only if the one before succeeded, and none if a variable is unset or empty.
-pub(super) fn guarded_block(commands: &[String], is_variable: impl Fn(&str) -> bool) -> String {
+pub(super) fn join_with_unset_variable_guard(
+    commands: &[String],
+    is_variable: impl Fn(&str) -> bool,
+) -> String {
     let body = commands.join(" &&\n");
     let names = variable_names(&body).into_iter().filter(|name| is_variable(name));
     let guards: Vec<String> = names.map(|name| format!("\"${{{name}:?}}\"")).collect();
     if guards.is_empty() {
         return body;
     }
-    format!("{} &&\n{body}", wrapped(&format!(": {}", guards.join(" ")), 0))
+    format!(
+        "{} &&\n{body}",
+        wrap_long_command(&format!(": {}", guards.join(" ")), 0)
+    )
 }
 
-/// A loop over `nodes` as one command, which fails as soon as one of `commands` does. The parentheses keep `exit` from
-/// closing the operator's shell.
-pub(super) fn loop_over_nodes(nodes: &str, commands: &[String]) -> String {
-    let head = wrapped(&format!("( for node in {nodes}; do"), 0);
+/// A shell loop over the node names in `node_words` as one command, which fails as soon as one of `commands` does. The
+/// parentheses keep `exit` from closing the operator's shell.
+pub(super) fn loop_over_nodes(node_words: &str, commands: &[String]) -> String {
+    let head = wrap_long_command(&format!("( for node in {node_words}; do"), 0);
     format!("{head}\n{} || exit 1\ndone )", commands.join(" &&\n"))
 }
 
@@ -154,7 +162,7 @@ mod tests {
             "kubectl get{} --context 'my \"prod\" cluster'",
             " --exclude node/a".repeat(30)
         );
-        let text = wrapped(&line, 2);
+        let text = wrap_long_command(&line, 2);
         assert!(text.lines().count() > 3 && text.lines().all(|line| line.len() <= WIDTH + 2));
         assert_eq!(shlex::split(&text.replace("\\\n", "")), shlex::split(&line));
     }

@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::access::Access;
-use super::closing::Request;
-use super::cluster::Cluster;
-use super::deadline::Deadlines;
+use super::access::ClusterAccess;
+use super::closing::RunbookRequest;
+use super::cluster::SimulatedCluster;
+use super::deadline::StepDeadlines;
 use super::model::{Advice, MovedNode, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::preflight::Preflight;
-use super::script::Script;
+use super::script::RunbookWriter;
 use super::{
     checklist, closing, cloud_manager, conditions, control_plane, cordoned, fargate, kube_proxy, nodes,
     quorum, talos,
@@ -17,29 +17,33 @@ use crate::inventory::component::Component;
 use crate::inventory::{BindingKind, Instance, Inventory, selector};
 use crate::lists::sort_distinct;
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Keeps, Offered, Purpose, Reach, Spec, Tested};
-use crate::policy::goal::Running;
+use crate::platforms::{
+    self, FollowsControlPlane, KeptByUpgrade, NodeRollback, Offered, PlatformSpec, TaskPurpose, TaskScope,
+    Tested,
+};
+use crate::policy::goal::RunningVersion;
 use crate::policy::skew_policy::Policy;
 
-/// The advice for `plan`, which was made for `inventory` under `policy`. Each of `ending_images` has the numbers of steps,
-/// and the nodes whose image is not built for the minor of those steps.
-pub(crate) fn advise(
+/// The runbook's content for `plan`, which was made for `inventory` under `policy`. Each of
+/// `steps_and_nodes_with_retired_image` has the numbers of some steps, and the names of the nodes whose image is not built
+/// for the minor of those steps.
+pub(crate) fn build_runbook_advice(
     inventory: &Inventory,
-    ending_images: &[(&[usize], &[String])],
+    steps_and_nodes_with_retired_image: &[(&[usize], &[String])],
     policy: &Policy,
-    (plan, request): (&Plan, &Request<'_>),
-    access: &Access,
+    (plan, request): (&Plan, &RunbookRequest<'_>),
+    access: &ClusterAccess,
 ) -> Advice {
     let (rest, planned) = (request.rest, request.planned);
-    let mut cluster = Cluster::new(inventory, plan.direction, Some(&rest.goal));
-    let mut script = Script::new(&cluster, (plan, &rest.goal), access);
-    let way_back = platforms::way_back(inventory);
+    let mut cluster = SimulatedCluster::new(inventory, plan.direction, Some(&rest.goal));
+    let mut script = RunbookWriter::new(&cluster, (plan, &rest.goal), access);
+    let way_back = platforms::control_plane_rollback_terms(inventory);
     let goes_back = plan.direction == Direction::Down
         && rest
             .apiservers
             .last()
             .is_none_or(|it| it.minor > rest.goal.minor());
-    let refusal = way_back.filter(|way| goes_back && !way.is_open(inventory));
+    let refusal = way_back.filter(|way| goes_back && !way.allows_rollback_now(inventory));
     let apiservers = inventory
         .instances
         .iter()
@@ -50,18 +54,18 @@ pub(crate) fn advise(
         .unwrap_or(cluster.control_plane);
     let hop = plan.steps.iter().find(|step| step.kind == StepKind::Hop);
     for step in plan.steps.iter().filter(|step| step.kind == StepKind::Kubelets) {
-        cluster.count_new_upgrades(&cluster.indices_of(&step.nodes), step.to);
+        cluster.add_to_totals_and_count_new_upgrades(&cluster.indices_of(&step.nodes), step.to);
     }
     let mut steps = Vec::with_capacity(plan.steps.len());
     for (place, step) in plan.steps.iter().enumerate() {
         // The control plane may pass an image before its pool does, and the pool keeps its commands until then.
-        for (_, nodes) in ending_images
+        for (_, nodes) in steps_and_nodes_with_retired_image
             .iter()
             .filter(|(steps, _)| step.kind != StepKind::Hop && steps.contains(&step.number))
         {
-            cluster.record_no_newer_image(nodes);
+            cluster.record_that_node_image_ends(nodes);
         }
-        let deadlines = Deadlines {
+        let deadlines = StepDeadlines {
             plan,
             rest,
             policy,
@@ -71,9 +75,9 @@ pub(crate) fn advise(
         };
         cluster.is_patching = place >= planned;
         script.conditions.set(conditions::PATCH_STEP, cluster.is_patching);
-        script.of_step.preflight = Preflight::of(&cluster, step);
+        script.of_step.preflight = Preflight::for_control_plane_upgrade(&cluster, step);
         let mut advice = step_advice(&mut cluster, &mut script, &deadlines, hop);
-        if step.raises_minor() {
+        if step.raises_apiserver_minor() {
             newest = newest.max(step.to);
             // The command for GKE is the upgrade in one step.
             advice.is_final = way_back.is_some_and(|way| way.offered != Offered::Yes);
@@ -81,11 +85,12 @@ pub(crate) fn advise(
             let unsupported = way_back.filter(|way| !platforms::supports_downgrade(way.name));
             advice.without_downgrade = unsupported.map(|way| way.name);
             let may_follow = |&node: &usize| {
-                cluster.upgrader(node).follows == Follows::Maybe && cluster.is_short_of(node, step.to)
+                cluster.upgrader(node).follows == FollowsControlPlane::Maybe
+                    && cluster.node_has_not_reached(node, step.to)
             };
-            let following: Vec<usize> = cluster.real_nodes().filter(may_follow).collect();
+            let following: Vec<usize> = cluster.non_virtual_nodes().filter(may_follow).collect();
             advice.may_be_followed = !following.is_empty();
-            advice.may_follow = cluster.count_new_upgrades(&following, step.to);
+            advice.may_follow = cluster.add_to_totals_and_count_new_upgrades(&following, step.to);
         }
         if let Some(way) = refusal {
             let text = format!(
@@ -105,21 +110,24 @@ pub(crate) fn advise(
     for (step, advice) in plan.steps.iter().zip(&mut steps) {
         advice
             .tasks
-            .extend(cordoned::tasks_after_step(&cluster, &mut script, step));
+            .extend(cordoned::uncordon_tasks_after_step(&cluster, &mut script, step));
     }
-    cloud_manager::add_upgrade_checkboxes((inventory, policy), &mut script, plan, &mut steps);
+    cloud_manager::add_cloud_manager_upgrade_tasks((inventory, policy), &mut script, plan, &mut steps);
     let older = nodes_left_behind(&cluster, plan);
     let takes_pool = |(step, own): (&Step, &StepAdvice)| {
         step.to == cluster.control_plane && own.rest_of_pools + own.rest_of_roles > 0
     };
     let end = cluster.control_plane;
     let has_older_kubelet = |&&node: &&usize| {
-        cluster.planned_kubelet(node).is_some_and(|own| own < end) && !cluster.was_moved_early_to(node, end)
+        cluster
+            .kubelet_minor_after_planned_steps(node)
+            .is_some_and(|own| own < end)
+            && !cluster.reached_minor_as_side_effect(node, end)
     };
     let has_only_older_proxy = |node: &usize| {
-        let kubelet = Running::kubelet(cluster.node(*node));
-        let lacks_patch =
-            cluster.is_below_patch(*node, end) && kubelet.is_some_and(|it| cluster.is_below_goal(it.release));
+        let kubelet = RunningVersion::of_kubelet(cluster.node(*node));
+        let lacks_patch = cluster.node_lacks_target_patch(*node, end)
+            && kubelet.is_some_and(|it| cluster.is_below_target_patch(it.release));
         !has_older_kubelet(&node) && !lacks_patch
     };
     let mut advice = Advice {
@@ -127,18 +135,18 @@ pub(crate) fn advise(
         older_proxies: older.iter().any(has_only_older_proxy),
         older_workload: older.iter().any(|&node| {
             cluster
-                .planned_kube_proxies(node)
+                .kube_proxies_after_planned_steps(node)
                 .any(|(workload, _)| workload.is_some())
-                && cluster.minor_of_proxies(node) < Some(end)
-                && !cluster.has_proxy_of_pool(node)
+                && cluster.kube_proxy_minor_on(node) < Some(end)
+                && !cluster.kube_proxy_changes_with_pool(node)
         }),
         older_may_move: older
             .iter()
-            .any(|&node| cluster.upgrader(node).follows == Follows::Maybe)
+            .any(|&node| cluster.upgrader(node).follows == FollowsControlPlane::Maybe)
             || plan.steps.iter().zip(&steps).any(takes_pool),
         platform: cluster.platform.known_title(),
-        postponed: closing::count_postponed_nodes(&cluster, request, plan),
-        has_cordoned_host: !cordoned::cordoned_hosts(&cluster).is_empty(),
+        postponed: closing::count_nodes_left_for_next_runbook(&cluster, request, plan),
+        has_cordoned_host: !cordoned::cordoned_nodes_to_uncordon(&cluster).is_empty(),
         left_behind: older
             .iter()
             .map(|&node| cluster.node(node).name.clone())
@@ -179,12 +187,13 @@ pub(crate) fn advise(
     }
 }
 
-/// The advice for the step of `deadlines`, which is recorded in `cluster` as done. `hop` is the first hop of the plan.
+/// The advice for the step of `deadlines`, which is recorded in `cluster` as done. `first_control_plane_step` is the plan's
+/// first step that takes the control plane to another version.
 fn step_advice(
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
-    deadlines: &Deadlines<'_>,
-    hop: Option<&Step>,
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    deadlines: &StepDeadlines<'_>,
+    first_control_plane_step: Option<&Step>,
 ) -> StepAdvice {
     let step = deadlines.step;
     let own = cluster.indices_of(&step.nodes);
@@ -194,7 +203,7 @@ fn step_advice(
         .collect();
     let pools = step.pools.iter().map(|pool| PoolMove {
         pool: pool.clone(),
-        ..deadlines.pool_move(cluster, by_pool.get(&pool.name).map_or(&[], Vec::as_slice))
+        ..deadlines.pool_upgrade_with_deadline(cluster, by_pool.get(&pool.name).map_or(&[], Vec::as_slice))
     });
     let is_vendors_choice = match step.kind {
         StepKind::Kubelets => own.iter().any(|&node| cluster.vendor_chooses_patch(Some(node))),
@@ -206,35 +215,37 @@ fn step_advice(
     let mut advice = StepAdvice {
         pools: pools.collect(),
         release: cluster
-            .typed_patch_goal(step.to)
-            .filter(|_| installs_cluster_release(step) && !is_vendors_choice)
+            .target_if_patch_of(step.to)
+            .filter(|_| installs_core_kubernetes_release(step) && !is_vendors_choice)
             .map(ToString::to_string),
         patch: if is_shown_by_nodes {
-            cluster.patch_range(own.iter().flat_map(|&node| cluster.releases_today(node)))
+            cluster.range_below_target_patch(own.iter().flat_map(|&node| cluster.node_releases_today(node)))
         } else {
-            cluster.patch_range(cluster.control_plane_releases())
+            cluster.range_below_target_patch(cluster.control_plane_releases())
         },
         ..StepAdvice::default()
     };
     cluster.hosts = quorum::control_plane_hosts(cluster);
-    let is_all_of_talos =
-        step.kind == StepKind::Kubelets && talos::row_for_all_kubelets(cluster, &own, step.to).is_some();
+    let is_all_of_talos = step.kind == StepKind::Kubelets
+        && talos::template_if_step_upgrades_all_kubelets(cluster, &own, step.to).is_some();
     let mut replaced = Vec::new();
     // An earlier command may have taken a node along, and then this step only waits for it.
     let mut moved = own.clone();
-    moved.retain(|&node| step.kind != StepKind::KubeProxy && !cluster.was_moved_early_to(node, step.to));
+    moved.retain(|&node| {
+        step.kind != StepKind::KubeProxy && !cluster.reached_minor_as_side_effect(node, step.to)
+    });
     match step.kind {
         StepKind::Kubelets => {
-            let with_hop = hop.filter(|_| cluster.direction == Direction::Down);
+            let with_hop = first_control_plane_step.filter(|_| cluster.direction == Direction::Down);
             let shared_source = |node: usize| match cluster.upgrader(node).back {
-                Back::WithControlPlane { source } => with_hop.and(Some(source)),
-                Back::By(_) => None,
+                NodeRollback::WithControlPlane { source } => with_hop.and(Some(source)),
+                NodeRollback::By(_) => None,
             };
             let is_later = |node: usize| shared_source(node).is_some();
             let source = own.iter().find_map(|&node| shared_source(node));
             let now: Vec<usize> = own.iter().copied().filter(|&node| !is_later(node)).collect();
             moved.retain(|&node| !is_later(node));
-            (advice.tasks, replaced) = nodes::node_tasks(cluster, script, deadlines, &now);
+            (advice.tasks, replaced) = nodes::node_tasks_and_replaced_nodes(cluster, script, deadlines, &now);
             if let Some((hop, source)) = with_hop.zip(source).filter(|_| now.is_empty()) {
                 advice.part_of = Some(hop.number);
                 let text = format!(
@@ -245,24 +256,26 @@ fn step_advice(
             }
         }
         StepKind::KubeProxy if step.reason == Reason::FinishHop => {
-            advice.tasks = control_plane::component_tasks(cluster, script, step);
+            advice.tasks = control_plane::single_component_step_tasks(cluster, script, step);
         }
         StepKind::KubeProxy => {
-            let (task, nodes) = kube_proxy::update_task(cluster, script, deadlines, &own);
+            let (task, nodes) =
+                kube_proxy::kube_proxy_task_and_replaced_nodes(cluster, script, deadlines, &own);
             (advice.tasks, replaced) = (vec![task], nodes);
         }
         StepKind::Hop => {
-            (advice.tasks, replaced) = control_plane::hop_tasks(cluster, script, step);
+            (advice.tasks, replaced) =
+                control_plane::control_plane_tasks_and_replaced_nodes(cluster, script, step);
             if cluster.direction == Direction::Down {
-                fargate::add_stop_and_start_tasks(&mut advice.tasks, cluster, script, step);
+                fargate::wrap_rollback_in_workload_stop_and_start(&mut advice.tasks, cluster, script, step);
             }
         }
         StepKind::ControlPlane | StepKind::Emulation => {
-            advice.tasks = control_plane::component_tasks(cluster, script, step);
+            advice.tasks = control_plane::single_component_step_tasks(cluster, script, step);
         }
     }
     let of_step = std::mem::take(&mut script.of_step);
-    let tasks = advice.tasks.into_iter().flat_map(Task::with_previews_first);
+    let tasks = advice.tasks.into_iter().flat_map(Task::into_previews_then_task);
     advice.tasks = tasks.chain(of_step.follow_ups).collect();
     let mut symptoms = BTreeSet::new();
     let recovery = advice.tasks.iter().flat_map(|task| &task.recovery);
@@ -270,7 +283,7 @@ fn step_advice(
     advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
     advice.rest_of_roles = std::mem::take(&mut cluster.rest_of_roles);
     advice.etcd_patches = std::mem::take(&mut cluster.etcd_patches);
-    advice.replaced_by_platform = cluster.count_new_upgrades(&replaced, step.to);
+    advice.replaced_by_platform = cluster.add_to_totals_and_count_new_upgrades(&replaced, step.to);
     moved.extend(&replaced);
     sort_distinct(&mut moved);
     let skips_drains = cluster.restarts_without_drain();
@@ -280,7 +293,7 @@ fn step_advice(
     };
     let moved = moved.into_iter().map(|node| MovedNode {
         node,
-        is_drained: is_drained(cluster, step, node) && !is_spared(node),
+        is_drained: step_drains_node(cluster, step, node) && !is_spared(node),
     });
     advice.moved = moved.collect();
     let keeps = replaced.iter().map(|&node| {
@@ -291,7 +304,7 @@ fn step_advice(
                 .binding
                 .is_some_and(|it| it.kind == BindingKind::OneBinary);
         if cluster.is_patched_in_place(node, step.to) || is_snap {
-            Keeps::Node
+            KeptByUpgrade::Node
         } else {
             cluster.upgrader(node).keeps
         }
@@ -302,14 +315,14 @@ fn step_advice(
             .iter()
             .map(|nodes| cluster.shared_pool_summary(nodes))
             .collect(),
-        name_for_no_pool: selector::name_for_no_pool(&cluster.inventory.nodes),
+        name_for_no_pool: selector::pool_name_for_unpooled_nodes(&cluster.inventory.nodes),
         keeps,
     });
     advice
 }
 
 /// Whether a node that this step moves is drained for that.
-fn is_drained(cluster: &Cluster<'_>, step: &Step, node: usize) -> bool {
+fn step_drains_node(cluster: &SimulatedCluster<'_>, step: &Step, node: usize) -> bool {
     let (own, is_server) = (cluster.node(node), cluster.is_server(node));
     // A node that moves with the control plane is replaced, unless only its binary is restarted.
     let is_restarted = step.kind == StepKind::Hop
@@ -318,16 +331,17 @@ fn is_drained(cluster: &Cluster<'_>, step: &Step, node: usize) -> bool {
             && cluster
                 .upgrader(node)
                 .server
-                .is_some_and(|row| row.reach == Reach::Hosts)
+                .is_some_and(|row| row.reach == TaskScope::Hosts)
             && cluster.direction == Direction::Up;
     !(own.fargate
         || is_restarted
-        || Spec::local(cluster.inventory).is_some()
+        || PlatformSpec::of_local_cluster(cluster.inventory).is_some()
         || cluster.is_patched_in_place(node, step.to))
 }
 
-/// Whether the step installs a release of the cluster. An add-on has patches of its own, and an emulation has none.
-fn installs_cluster_release(step: &Step) -> bool {
+/// Whether the step installs the cluster's own release of Kubernetes. An add-on has patch numbers of its own, and a change
+/// of the emulated version installs nothing.
+fn installs_core_kubernetes_release(step: &Step) -> bool {
     match step.kind {
         StepKind::Hop | StepKind::Kubelets => true,
         StepKind::ControlPlane => step.component != Some(Component::CloudControllerManager),
@@ -346,20 +360,23 @@ fn text_only_task(text: String, source: &'static str) -> Task {
         recovery: Vec::new(),
         source,
         tested: Tested::Text,
-        purpose: Purpose::Change,
+        purpose: TaskPurpose::Change,
         previews: Vec::new(),
     }
 }
 
-/// The plan's older nodes that no command has taken to the target. `cluster` shows the end of the plan.
-fn nodes_left_behind(cluster: &Cluster<'_>, plan: &Plan) -> Vec<usize> {
+/// The nodes whose upgrade the plan leaves optional, and that no command has taken to the target anyway. `cluster` shows
+/// the end of the plan.
+fn nodes_left_behind(cluster: &SimulatedCluster<'_>, plan: &Plan) -> Vec<usize> {
     let mut nodes = cluster.indices_of(&plan.optional);
     if let (Some(target), Direction::Up) = (plan.steps.iter().map(|step| step.to).max(), plan.direction) {
         let target = target.max(cluster.control_plane);
         nodes.retain(|&node| {
-            cluster.minor_of_node(node) < Some(target)
-                || cluster.is_below_patch(node, target)
-                || cluster.minor_of_proxies(node).is_some_and(|minor| minor < target)
+            cluster.node_minor_after_steps(node) < Some(target)
+                || cluster.node_lacks_target_patch(node, target)
+                || cluster
+                    .kube_proxy_minor_on(node)
+                    .is_some_and(|minor| minor < target)
         });
     }
     nodes

@@ -1,33 +1,34 @@
 //! What `talosctl upgrade-k8s` does besides the step that it is called for.
 
-use super::cluster::Cluster;
+use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
-use super::script::Script;
+use super::script::RunbookWriter;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
-use crate::platforms::{Procedure, Row, talos};
+use crate::platforms::{SpecialProcedure, TaskTemplate, talos};
 
-pub(super) fn manages_node(cluster: &Cluster<'_>, node: usize) -> bool {
-    cluster.upgrader(node).procedure == Procedure::Talos
+pub(super) fn manages_node(cluster: &SimulatedCluster<'_>, node: usize) -> bool {
+    cluster.upgrader(node).procedure == SpecialProcedure::Talos
 }
 
-/// The row that takes every kubelet to the control plane's version, if that is exactly the step of these nodes.
-pub(super) fn row_for_all_kubelets(
-    cluster: &Cluster<'_>,
+/// The template with the one `talosctl upgrade-k8s` that takes every kubelet to the control plane's version, if that does
+/// exactly what the step asks for these nodes.
+pub(super) fn template_if_step_upgrades_all_kubelets(
+    cluster: &SimulatedCluster<'_>,
     nodes: &[usize],
     to: Minor,
-) -> Option<&'static Row> {
+) -> Option<&'static TaskTemplate> {
     let own = nodes.iter().copied().filter(|&node| manages_node(cluster, node));
     let short = cluster
-        .real_nodes()
-        .filter(|&node| manages_node(cluster, node) && cluster.is_short_of(node, to));
+        .non_virtual_nodes()
+        .filter(|&node| manages_node(cluster, node) && cluster.node_has_not_reached(node, to));
     let fits = cluster.direction == Direction::Up
         && to == cluster.control_plane
         && !cluster.would_downgrade_control_plane(to)
-        && !cluster.has_foreign_node()
+        && !cluster.has_node_with_unsupported_os()
         && cluster
-            .real_nodes()
-            .all(|node| cluster.planned_kubelet(node) <= Some(to))
+            .non_virtual_nodes()
+            .all(|node| cluster.kubelet_minor_after_planned_steps(node) <= Some(to))
         && own
             .clone()
             .all(|node| cluster.is_one_minor_or_patch_below(node, to))
@@ -35,24 +36,32 @@ pub(super) fn row_for_all_kubelets(
     fits.then_some(&talos::ALL_KUBELETS)
 }
 
-/// Prepares a call of `talosctl upgrade-k8s` on a control plane at `from`. The call also updates kube-proxy, and refuses
-/// to start from one that is behind.
-pub(super) fn prepare_upgrade_k8s(
+/// Prepares a call of `talosctl upgrade-k8s` on a control plane at `control_plane_minor`. The call also updates kube-proxy,
+/// and refuses to start from one that is behind.
+pub(super) fn prepare_talosctl_upgrade_k8s(
     draft: &mut TaskDraft,
-    cluster: &mut Cluster<'_>,
-    script: &mut Script,
-    from: Minor,
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    control_plane_minor: Minor,
 ) {
-    let is_behind = |node: usize| cluster.minor_of_proxies(node).is_some_and(|minor| minor < from);
-    if cluster.real_nodes().any(is_behind) {
-        let flag = format!(" --from {}", script.running_version(from));
+    let is_behind = |node: usize| {
+        cluster
+            .kube_proxy_minor_on(node)
+            .is_some_and(|minor| minor < control_plane_minor)
+    };
+    if cluster.non_virtual_nodes().any(is_behind) {
+        let flag = format!(
+            " --from {}",
+            script.control_plane_release_of_minor(control_plane_minor)
+        );
         draft.add_note(talos::FROM, [("talos-from", flag)]);
     }
-    cluster.record_unplanned_kube_proxy_move(draft.to);
+    cluster.record_kube_proxy_version_as_side_effect(draft.to);
 }
 
-/// Makes a call that updates only kube-proxy start from the version that it installs.
-pub(super) fn start_from_target(draft: &mut TaskDraft, script: &mut Script) {
+/// Adds `--from` to a `talosctl upgrade-k8s` that updates only kube-proxy, so that it starts from the version that it
+/// installs.
+pub(super) fn set_from_flag_to_installed_version(draft: &mut TaskDraft, script: &mut RunbookWriter) {
     let flag = format!(" --from {}", script.version_to_install(draft.to, draft.newest));
-    draft.words.push(("talos-from", flag));
+    draft.placeholders.push(("talos-from", flag));
 }

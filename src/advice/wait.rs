@@ -10,23 +10,26 @@ use crate::inventory::release::Release;
 const SETTLE: &str = "--settle 1m";
 
 #[derive(Default)]
-pub(super) struct Wait {
-    /// The conditions by the selectors that they leave out. `--exclude` holds for a whole call, so each entry is one call.
+pub(super) struct WaitCommands {
+    /// The conditions, as selector and release, grouped by the selectors that they `--exclude`. That flag holds for a whole
+    /// command, so each entry is one `kubectl skew wait`.
     conditions: BTreeMap<BTreeSet<String>, Vec<(String, Release)>>,
     /// Whether the wait names a control-plane host that the operator's `--exclude` would hide.
     pub(super) names_excluded_host: bool,
     /// How many nodes move during the wait, which sets its timeout.
     pub(super) nodes: usize,
-    /// The most hours that an upgrader of the awaited nodes may take.
+    /// The longest timeout, in hours, that the upgrade tool of any awaited node needs.
     pub(super) hours: usize,
     settles: bool,
-    /// Whether the conditions can hold before the task is done: no selector separates its nodes from those that stay.
+    /// Whether the wait can end before the task is done, because no selector separates the task's nodes from those that
+    /// keep their version.
     pub(super) may_end_early: bool,
-    /// The release of a condition, if it is not that of the task but that of nodes that stay.
+    /// The release that `kubectl skew wait` asks for in place of the one that the task installs, if its selector also
+    /// matches nodes that keep their version.
     pub(super) of_others: Option<Release>,
 }
 
-impl Wait {
+impl WaitCommands {
     pub(super) fn add_condition(&mut self, selector: &str, to: impl Into<Release>) {
         self.add_condition_excluding(selector, BTreeSet::new(), to.into());
     }
@@ -34,11 +37,11 @@ impl Wait {
     pub(super) fn add_condition_excluding(
         &mut self,
         selector: &str,
-        excluded: BTreeSet<String>,
+        excluded_selectors: BTreeSet<String>,
         to: Release,
     ) {
         let (call, condition) = (
-            self.conditions.entry(excluded).or_default(),
+            self.conditions.entry(excluded_selectors).or_default(),
             (selector.to_owned(), to),
         );
         if !call.contains(&condition) {
@@ -46,7 +49,7 @@ impl Wait {
         }
     }
 
-    pub(super) fn has_patch(&self) -> bool {
+    pub(super) fn asks_for_a_patch(&self) -> bool {
         self.conditions.values().flatten().any(|(_, to)| to.has_patch())
     }
 
@@ -66,7 +69,7 @@ impl Wait {
     }
 
     /// Lets the wait outlast the restart of a control-plane host.
-    pub(super) fn outlast_host_restart(&mut self) {
+    pub(super) fn add_settle_time_for_host_restart(&mut self) {
         self.settles = true;
     }
 
@@ -74,10 +77,14 @@ impl Wait {
     pub(super) fn arguments_per_wait_command(&self) -> impl Iterator<Item = String> {
         self.conditions
             .iter()
-            .map(|(excluded, conditions)| self.arguments(conditions, excluded))
+            .map(|(excluded, conditions)| self.arguments_of_one_command(conditions, excluded))
     }
 
-    fn arguments(&self, conditions: &[(String, Release)], excluded: &BTreeSet<String>) -> String {
+    fn arguments_of_one_command(
+        &self,
+        conditions: &[(String, Release)],
+        excluded: &BTreeSet<String>,
+    ) -> String {
         let conditions = conditions.iter().map(|(selector, to)| format!("{selector}={to}"));
         let excluded = excluded.iter().map(|selector| format!("--exclude {selector}"));
         // The default of two hours is enough for twenty nodes at six minutes each.

@@ -1,23 +1,24 @@
 //! The words that a template may have in braces. `platforms::row` explains the templates, and `script` fills them in.
 //!
-//! A word is a [`CommonPlaceholder`], a condition, a value that its platform asks the operator for, or one that the code of a task
-//! puts into its draft. The test below lists the last kind.
+//! A word is a [`CommonPlaceholder`], a condition, a value that its platform asks the operator for, or one that the
+//! code of a task puts into its draft. The test below lists the last kind.
 
-/// A word that has a meaning in every template.
+/// A `{placeholder}` that has a meaning in every task template.
 #[derive(Clone, Copy)]
 pub(super) enum CommonPlaceholder {
     Node,
     Preflight,
     To,
     Version,
-    /// "a release of 1.35", with this noun, or only the version where that is exact.
+    /// `{a-release}` or `{a-version}`: "a release of 1.35" with this noun, or only the version if `--target` names it
+    /// exactly.
     AnyOf(&'static str),
     Minor,
     Upgrade,
     Tag,
     Restarts,
     Platform,
-    /// A flag that is empty unless the task or the kubeconfig gives it a value.
+    /// `{region}` or `{talos-from}`: a command-line flag, or nothing unless the task or the kubeconfig gives it a value.
     OptionalFlag,
     InstallKubeadm,
     InstallKubelet,
@@ -46,7 +47,7 @@ impl CommonPlaceholder {
 }
 
 /// For the word `if:REST` or `unless:REST`: whether its condition must hold, and `REST`. `None` for any other word.
-pub(super) fn parse_if_or_unless(word: &str) -> Option<(bool, &str)> {
+pub(super) fn parse_expected_truth_and_condition(word: &str) -> Option<(bool, &str)> {
     match word.split_once(':')? {
         ("if", rest) => Some((true, rest)),
         ("unless", rest) => Some((false, rest)),
@@ -101,7 +102,7 @@ mod tests {
                         begins_line && before.is_empty() && matches!(word, "wait" | "others-run");
                     let is_known = is_whole_command
                         || CommonPlaceholder::from_placeholder(word).is_some()
-                        || parse_if_or_unless(word).is_some() && !word.contains('{')
+                        || parse_expected_truth_and_condition(word).is_some() && !word.contains('{')
                         || TASK_WORDS.split(' ').any(|it| it == word)
                         || code.contains(&format!("word: \"{word}\""))
                         || platforms::upgraders().any(|it| it.name == word);

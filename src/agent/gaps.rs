@@ -9,21 +9,21 @@ use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
 
-/// The pause after a round with a new gap.
+/// The pause before the agent checks again, after a check in which required data was newly missing.
 const FIRST_PAUSE: Duration = Duration::from_secs(60);
 
-/// The properties that identify a gap from round to round. The gap's objects and the server's message are left out,
-/// because they may differ in each round.
+/// The properties by which the agent recognises the same missing data (a [`Gap`]) in its next check. The affected objects
+/// and the server's message are left out, because they may differ in each check.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct GapKind {
+struct MissingDataKind {
     reason: Discriminant<GapReason>,
     read: Option<Discriminant<ReadGap>>,
     resource: Option<Resource>,
     component: Option<Component>,
 }
 
-impl GapKind {
-    fn of(gap: &Gap) -> Self {
+impl MissingDataKind {
+    fn from_gap(gap: &Gap) -> Self {
         Self {
             reason: discriminant(&gap.reason),
             read: match &gap.reason {
@@ -36,30 +36,30 @@ impl GapKind {
     }
 }
 
-/// The gaps of the last round, each with the start of the round that first had it.
+/// Each kind of required data that the agent's last check missed, with the start of the check that first missed it.
 #[derive(Default)]
-pub(super) struct OpenGaps(Vec<(GapKind, Instant)>);
+pub(super) struct MissingDataAges(Vec<(MissingDataKind, Instant)>);
 
-impl OpenGaps {
-    /// Records the gaps of the round that started at `round_start`, and returns the pause before the next round, at most
-    /// `interval`. The pause is [`FIRST_PAUSE`] plus the age of the newest gap. So it doubles from round to round, but
-    /// extra rounds for an upgrade or a new spec do not make it grow faster.
-    pub(super) fn record_gaps_and_choose_pause(
+impl MissingDataAges {
+    /// Records the data that the check begun at `check_start` has missed, and returns the pause before the next check, at
+    /// most `longest_pause`. The pause is [`FIRST_PAUSE`] plus the age of the newest entry. So it doubles from check to
+    /// check, but extra checks for an upgrade or a new spec do not make it grow faster.
+    pub(super) fn record_and_choose_pause_until_recheck(
         &mut self,
         gaps: &[Gap],
-        round_start: Instant,
-        interval: Duration,
+        check_start: Instant,
+        longest_pause: Duration,
     ) -> Duration {
-        let dated = gaps.iter().map(GapKind::of).map(|kind| {
+        let dated = gaps.iter().map(MissingDataKind::from_gap).map(|kind| {
             let known = self.0.iter().find(|(known, _)| *known == kind);
-            known.copied().unwrap_or((kind, round_start))
+            known.copied().unwrap_or((kind, check_start))
         });
         self.0 = dated.collect();
         let pauses = self
             .0
             .iter()
-            .map(|(_, since)| FIRST_PAUSE + round_start.duration_since(*since));
-        pauses.fold(interval, Duration::min)
+            .map(|(_, since)| FIRST_PAUSE + check_start.duration_since(*since));
+        pauses.fold(longest_pause, Duration::min)
     }
 }
 
@@ -79,7 +79,7 @@ mod tests {
 
     #[test]
     fn the_pause_starts_at_a_minute_for_each_new_gap_and_doubles_up_to_the_interval() {
-        let (mut open, mut now) = (OpenGaps::default(), Instant::now());
+        let (mut open, mut now) = (MissingDataAges::default(), Instant::now());
         let other = || Gap::of(GapReason::NoNodes);
         for (round, (gaps, minutes)) in [
             (vec![], 10),
@@ -97,7 +97,7 @@ mod tests {
         .into_iter()
         .enumerate()
         {
-            let pause = open.record_gaps_and_choose_pause(&gaps, now, MINUTE * 10);
+            let pause = open.record_and_choose_pause_until_recheck(&gaps, now, MINUTE * 10);
             assert_eq!(pause, MINUTE * minutes, "round {round}");
             now += pause;
         }
@@ -105,10 +105,10 @@ mod tests {
 
     #[test]
     fn neither_extra_rounds_nor_a_gap_make_a_pause_longer() {
-        let (mut open, now) = (OpenGaps::default(), Instant::now());
+        let (mut open, now) = (MissingDataAges::default(), Instant::now());
         for interval in [MINUTE * 10, MINUTE * 10, MINUTE / 2] {
             assert_eq!(
-                open.record_gaps_and_choose_pause(&[unlisted_node_gap("a")], now, interval),
+                open.record_and_choose_pause_until_recheck(&[unlisted_node_gap("a")], now, interval),
                 interval.min(MINUTE)
             );
         }

@@ -11,34 +11,34 @@ use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Unit;
 
-use super::status::{JudgedTarget, is_target_reached};
+use super::status::{JudgedTarget, do_apiservers_already_run_target};
 use crate::inventory::gap::Capability;
 use crate::inventory::version::Minor;
 use crate::report::{Report, Verdict};
-use crate::serve::{encode_registry, new_registry};
+use crate::serve::{encode_as_openmetrics, new_metrics_registry};
 
 type Labels = Vec<(&'static str, String)>;
 /// The values of one metric, by their labels.
 type Series = BTreeMap<Labels, i64>;
 
-pub(super) struct Metrics {
+pub(super) struct AgentMetrics {
     interval: Duration,
     started: Instant,
-    state: Mutex<State>,
+    state: Mutex<MetricsState>,
 }
 
 #[derive(Default)]
-struct State {
-    /// The targets of the spec that was last read.
+struct MetricsState {
+    /// The target versions in the `ClusterSkew` spec that the agent last read.
     targets: Vec<String>,
-    results: Results,
-    /// When the last successful round began, and when it ended.
+    results: MetricValues,
+    /// When the agent's last successful check of the cluster began, and when it ended.
     success: Option<(Instant, Timestamp)>,
 }
 
-/// The values of the metrics that one round of the agent has computed.
+/// The values of the metrics from one check of the cluster by the agent.
 #[derive(Clone, Default)]
-struct Results {
+struct MetricValues {
     verdicts: Series,
     findings: Series,
     nodes: Series,
@@ -46,53 +46,53 @@ struct Results {
     good_until: Option<Minor>,
 }
 
-impl Metrics {
-    pub(super) fn new(interval: Duration) -> Self {
+impl AgentMetrics {
+    pub(super) fn new(check_interval: Duration) -> Self {
         Self {
-            interval,
+            interval: check_interval,
             started: Instant::now(),
             state: Mutex::default(),
         }
     }
 
-    /// How long the results of a round are valid.
+    /// How long the result of one check of the cluster is valid: two intervals of the agent.
     pub(super) fn result_lifetime(&self) -> Duration {
         self.interval.saturating_mul(2)
     }
 
     /// Whether the status that this agent last wrote is still valid.
-    pub(super) fn is_up_to_date(&self) -> bool {
-        let success = self.state().success;
+    pub(super) fn is_written_status_still_valid(&self) -> bool {
+        let success = self.lock_state().success;
         success.is_some_and(|(begun, _)| begun.elapsed() < self.result_lifetime())
     }
 
-    /// Whether the agent has run for two intervals without a successful round.
-    pub(super) fn is_overdue(&self) -> bool {
-        !self.is_up_to_date() && self.started.elapsed() >= self.result_lifetime()
+    /// Whether the agent has run for two of its intervals without a successful check of the cluster.
+    pub(super) fn has_no_success_for_two_intervals(&self) -> bool {
+        !self.is_written_status_still_valid() && self.started.elapsed() >= self.result_lifetime()
     }
 
-    pub(super) fn set_targets(&self, targets: &[String]) {
-        self.state().targets = targets.to_vec();
+    pub(super) fn set_target_versions(&self, targets: &[String]) {
+        self.lock_state().targets = targets.to_vec();
     }
 
-    pub(super) fn set_results(&self, judged: &[JudgedTarget]) {
-        self.state().results = Results::of(judged);
+    pub(super) fn set_metrics_from_judged_targets(&self, judged: &[JudgedTarget]) {
+        self.lock_state().results = MetricValues::from_judged_targets(judged);
     }
 
-    /// Records that the round that began at this time has written the status.
-    pub(super) fn record_success(&self, round_start: Instant) {
-        self.state().success = Some((round_start, Timestamp::now()));
+    /// Records that the check of the cluster begun at `check_start` has written the `ClusterSkew` status.
+    pub(super) fn record_successful_check(&self, check_start: Instant) {
+        self.lock_state().success = Some((check_start, Timestamp::now()));
     }
 
-    pub(super) fn encode(&self) -> String {
-        let is_up_to_date = self.is_up_to_date();
-        let state = self.state();
+    pub(super) fn encode_as_openmetrics(&self) -> String {
+        let is_up_to_date = self.is_written_status_still_valid();
+        let state = self.lock_state();
         let results = if is_up_to_date {
             state.results.clone()
         } else {
-            Results::with_unknown_verdicts(&state.targets)
+            MetricValues::with_unknown_verdicts(&state.targets)
         };
-        let mut registry = new_registry();
+        let mut registry = new_metrics_registry();
         for (name, help, series) in [
             ("verdict", "1 for the verdict of a target", results.verdicts),
             (
@@ -138,32 +138,32 @@ impl Metrics {
             gauge.set(seconds);
             registry.register_with_unit(name, help, Unit::Seconds, gauge);
         }
-        encode_registry(&registry)
+        encode_as_openmetrics(&registry)
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
+    fn lock_state(&self) -> MutexGuard<'_, MetricsState> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-impl Results {
-    fn of(judged: &[JudgedTarget]) -> Self {
+impl MetricValues {
+    fn from_judged_targets(judged: &[JudgedTarget]) -> Self {
         let mut results = Self::default();
         for JudgedTarget { target, outcome } in judged {
             let report = outcome.as_ref().ok();
             // A reached target does not count, and must not fire the alert for an unknown verdict.
-            if report.is_some_and(|report| is_target_reached(target, report)) {
+            if report.is_some_and(|report| do_apiservers_already_run_target(target, report)) {
                 continue;
             }
             results.add_verdict(target, report.map_or(Verdict::Unknown, |report| report.verdict));
             for finding in report.iter().flat_map(|report| &report.findings) {
                 let (rule, severity) = (finding.rule.name, finding.severity.name());
                 let labels = [("target", target.as_str()), ("key", rule), ("severity", severity)];
-                add_to_series(&mut results.findings, &labels, 1);
+                add_to_value_with_labels(&mut results.findings, &labels, 1);
             }
         }
         if let Some(report) = judged.iter().find_map(|judged| judged.outcome.as_ref().ok()) {
-            results.add_cluster_metrics(report);
+            results.add_target_independent_metrics(report);
         }
         results
     }
@@ -179,14 +179,14 @@ impl Results {
     fn add_verdict(&mut self, target: &str, verdict: Verdict) {
         for each in [Verdict::Ready, Verdict::Blocked, Verdict::Unknown] {
             let labels = [("target", target), ("verdict", each.name())];
-            add_to_series(&mut self.verdicts, &labels, i64::from(each == verdict));
+            add_to_value_with_labels(&mut self.verdicts, &labels, i64::from(each == verdict));
         }
     }
 
-    fn add_cluster_metrics(&mut self, report: &Report) {
+    fn add_target_independent_metrics(&mut self, report: &Report) {
         let mut add_node = |component: &str, minor: Option<Minor>| {
             let minor = minor.map_or_else(|| "unknown".to_owned(), |minor| minor.to_string());
-            add_to_series(&mut self.nodes, &[("component", component), ("minor", &minor)], 1);
+            add_to_value_with_labels(&mut self.nodes, &[("component", component), ("minor", &minor)], 1);
         };
         for row in report.nodes.iter().filter(|row| row.is_judged()) {
             add_node("kubelet", row.kubelet.minor);
@@ -202,7 +202,7 @@ impl Results {
             // Gaps of the target are left out: the verdict shows that a target is reached or refused.
             let gaps = (report.not_assessed.iter())
                 .filter(|gap| gap.capability() == Capability::Versions && gap.required == required);
-            add_to_series(
+            add_to_value_with_labels(
                 &mut self.not_assessed,
                 &[("required", label)],
                 gaps.map(|_| 1).sum(),
@@ -211,7 +211,7 @@ impl Results {
     }
 }
 
-fn add_to_series(series: &mut Series, labels: &[(&'static str, &str)], value: i64) {
+fn add_to_value_with_labels(series: &mut Series, labels: &[(&'static str, &str)], value: i64) {
     let labels = labels.iter().map(|&(name, text)| (name, text.to_owned()));
     *series.entry(labels.collect()).or_default() += value;
 }
@@ -222,26 +222,27 @@ mod tests {
 
     #[test]
     fn results_expire_without_a_further_round() {
-        let metrics = Metrics::new(Duration::from_secs(3600));
-        metrics.set_targets(&["1.38".to_owned()]);
-        metrics.state().results.add_verdict("1.38", Verdict::Ready);
-        metrics.state().results.good_until = Some(Minor::new(38));
-        let has = |metrics: &Metrics, verdict: &str| {
-            (metrics.encode()).contains(&format!("verdict{{target=\"1.38\",verdict=\"{verdict}\"}} 1\n"))
+        let metrics = AgentMetrics::new(Duration::from_secs(3600));
+        metrics.set_target_versions(&["1.38".to_owned()]);
+        metrics.lock_state().results.add_verdict("1.38", Verdict::Ready);
+        metrics.lock_state().results.good_until = Some(Minor::new(38));
+        let has = |metrics: &AgentMetrics, verdict: &str| {
+            (metrics.encode_as_openmetrics())
+                .contains(&format!("verdict{{target=\"1.38\",verdict=\"{verdict}\"}} 1\n"))
         };
         assert!(
-            !metrics.is_up_to_date() && has(&metrics, "unknown"),
+            !metrics.is_written_status_still_valid() && has(&metrics, "unknown"),
             "no status was written"
         );
-        metrics.record_success(Instant::now());
-        assert!(metrics.is_up_to_date() && has(&metrics, "ready"));
+        metrics.record_successful_check(Instant::now());
+        assert!(metrics.is_written_status_still_valid() && has(&metrics, "ready"));
 
-        let expired = Metrics {
+        let expired = AgentMetrics {
             interval: Duration::ZERO,
             ..metrics
         };
-        assert!(!expired.is_up_to_date() && expired.is_overdue());
+        assert!(!expired.is_written_status_still_valid() && expired.has_no_success_for_two_intervals());
         assert!(has(&expired, "unknown") && !has(&expired, "ready"));
-        assert!(!expired.encode().contains("good_until"));
+        assert!(!expired.encode_as_openmetrics().contains("good_until"));
     }
 }

@@ -12,4 +12,4 @@ mod rounds;
 mod status;
 
 pub(crate) use resource::crd_yaml;
-pub(crate) use rounds::{AgentOptions, run};
+pub(crate) use rounds::{AgentOptions, run_agent_until_stopped};

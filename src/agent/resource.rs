@@ -12,7 +12,7 @@ use serde_json::json;
 
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::connect::{ConnectError, ConnectOptions, Connection};
-use crate::collect::error_chain::{chain, join_messages};
+use crate::collect::error_chain::{error_and_its_causes, join_messages_without_repeats};
 use crate::collect::wire::json;
 use crate::inventory::observed::VersionAnswer;
 
@@ -175,22 +175,22 @@ pub(super) enum ResourceError {
 }
 
 /// A client for one `ClusterSkew`.
-pub(super) struct ResourceClient {
+pub(super) struct ClusterSkewClient {
     connection: Connection,
     api: Api<ClusterSkew>,
     name: String,
 }
 
-impl ResourceClient {
-    /// Prepares the connection. Tokens are read again each time.
-    pub(super) fn open(options: &ConnectOptions, name: &str) -> Result<Self, ResourceError> {
+impl ClusterSkewClient {
+    /// Connects for the `ClusterSkew` of this name. Each call reads the kubeconfig and the credentials again.
+    pub(super) fn open(options: &ConnectOptions, resource_name: &str) -> Result<Self, ResourceError> {
         let mut options = options.clone();
-        options.shared.forget_credentials();
+        options.shared.clear_cached_credentials();
         let connection = Connection::open(&options)?;
         Ok(Self {
             api: Api::all(connection.client.clone()),
             connection,
-            name: name.to_owned(),
+            name: resource_name.to_owned(),
         })
     }
 
@@ -222,11 +222,11 @@ impl ResourceClient {
 
     fn await_response_with_timeout(
         &self,
-        action: &str,
+        action_in_errors: &str,
         response: impl Future<Output = kube::Result<ClusterSkew>>,
     ) -> Result<ClusterSkew, ResourceError> {
-        let request = format!("{action} clusterskew/{}", self.name);
-        let mask = |text: &str| self.connection.masker().mask(text);
+        let request = format!("{action_in_errors} clusterskew/{}", self.name);
+        let mask = |text: &str| self.connection.credential_masker().mask(text);
         let timed = async { tokio::time::timeout(REQUEST_TIMEOUT, response).await };
         let message = match self.connection.runtime.block_on(timed) {
             Ok(Ok(resource)) => return Ok(resource),
@@ -239,7 +239,9 @@ impl ResourceClient {
             }
             Ok(Err(kube::Error::Api(status))) => format!("{} {}", status.code, status.message),
             Ok(Err(kube::Error::SerdeError(error))) => format!("the answer is not a ClusterSkew: {error}"),
-            Ok(Err(error)) => join_messages(chain(&RequestError::from_client_error(&error))),
+            Ok(Err(error)) => {
+                join_messages_without_repeats(error_and_its_causes(&RequestError::from_client_error(&error)))
+            }
             Err(_) => RequestError::TimedOut(REQUEST_TIMEOUT).to_string(),
         };
         let message = mask(&message);

@@ -10,28 +10,29 @@ use std::time::{Duration, Instant};
 
 use jiff::Timestamp;
 
-use super::gaps::OpenGaps;
-use super::metrics::Metrics;
-use super::resource::{ClusterSkew, ClusterSkewSpec, ResourceClient, ResourceError};
-use super::status::{self, JudgedTarget, Round};
+use super::gaps::MissingDataAges;
+use super::metrics::AgentMetrics;
+use super::resource::{ClusterSkew, ClusterSkewClient, ClusterSkewSpec, ResourceError};
+use super::status::{self, CheckTimeAndGeneration, JudgedTarget};
 use crate::collect::connect::ConnectOptions;
-use crate::collect::error_chain::{chain, join_messages};
-use crate::collect::live::Doubts;
+use crate::collect::error_chain::{error_and_its_causes, join_messages_without_repeats};
+use crate::collect::live::ReadFailureHistory;
 use crate::inventory::gap::Gap;
 use crate::inventory::observed::VersionAnswer;
 use crate::judge::Snapshot;
-use crate::serve::question::{Program, Question, Refusal};
-use crate::serve::unseen::controller_list_failures;
-use crate::serve::{Probed, Probes, wait_for_stop_signal};
+use crate::serve::question::{CliCallbacks, ReportFailure, ReportRequest};
+use crate::serve::unseen::log_lines_for_failed_k0s_lists;
+use crate::serve::{ProbeServer, ProbeSource, wait_for_stop_signal};
 
-/// The pause after a failed round. It doubles with each further failure, up to [`LONGEST_RETRY`].
+/// The pause after a failed check of the cluster. It doubles with each further failure, up to [`LONGEST_RETRY`].
 const FIRST_RETRY: Duration = Duration::from_secs(1);
 const LONGEST_RETRY: Duration = Duration::from_secs(30);
-/// How often the resource and `/version` are read between two rounds. The admission policy rejects the Plans of
-/// system-upgrade-controller until a new spec is checked, and after an upgrade `next` is another minor.
+/// How often the `ClusterSkew` and `/version` are polled between two checks, so that a change starts a check early. The
+/// admission policy rejects the Plans of system-upgrade-controller until a new spec is checked, and after an upgrade the
+/// target `next` means another minor version.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
-/// The longest pause while kube-apiservers of two minors run. `/version` answers for one of them, so it need not change
-/// when the last one is upgraded.
+/// The longest pause between two checks while kube-apiservers of two minor versions run. `/version` answers for only one
+/// of them, so it need not change when the last one is upgraded.
 const LONGEST_PAUSE_DURING_UPGRADE: Duration = Duration::from_secs(30);
 
 pub(crate) struct AgentOptions {
@@ -51,8 +52,11 @@ pub(crate) enum AgentError {
     Runtime(#[source] io::Error),
 }
 
-/// Runs until a signal ends it.
-pub(crate) fn run(program: Program, options: AgentOptions) -> Result<(), AgentError> {
+/// Runs the agent, which checks the cluster periodically and writes the `ClusterSkew` status, until a signal ends it.
+pub(crate) fn run_agent_until_stopped(
+    program: CliCallbacks,
+    options: AgentOptions,
+) -> Result<(), AgentError> {
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(1)
         .enable_all()
@@ -60,12 +64,12 @@ pub(crate) fn run(program: Program, options: AgentOptions) -> Result<(), AgentEr
         .map_err(AgentError::Runtime)?;
     let agent = Arc::new(Agent {
         program,
-        metrics: Metrics::new(options.interval),
+        metrics: AgentMetrics::new(options.interval),
         options,
     });
     let outcome = runtime.block_on(async {
         let address = agent.options.probes;
-        let probes = Probes::bind(address, Arc::clone(&agent) as Arc<dyn Probed>)
+        let probes = ProbeServer::bind(address, Arc::clone(&agent) as Arc<dyn ProbeSource>)
             .await
             .map_err(|source| AgentError::Listen(address, source))?;
         agent
@@ -74,7 +78,7 @@ pub(crate) fn run(program: Program, options: AgentOptions) -> Result<(), AgentEr
         tokio::spawn(probes.run());
         let rounds = tokio::task::spawn_blocking({
             let agent = Arc::clone(&agent);
-            move || agent.run_rounds()
+            move || agent.check_periodically_forever()
         });
         tokio::select! {
             () = wait_for_stop_signal() => Ok(()),
@@ -87,44 +91,44 @@ pub(crate) fn run(program: Program, options: AgentOptions) -> Result<(), AgentEr
 }
 
 struct Agent {
-    program: Program,
+    program: CliCallbacks,
     options: AgentOptions,
-    metrics: Metrics,
+    metrics: AgentMetrics,
 }
 
-impl Probed for Agent {
+impl ProbeSource for Agent {
     fn is_ready(&self) -> bool {
-        self.metrics.is_up_to_date()
+        self.metrics.is_written_status_still_valid()
     }
 
     fn metrics(&self) -> String {
-        self.metrics.encode()
+        self.metrics.encode_as_openmetrics()
     }
 }
 
-/// Why a round failed.
+/// Why one periodic check of the agent failed.
 #[derive(Debug, thiserror::Error)]
-enum RoundError {
+enum PeriodicCheckError {
     #[error(transparent)]
     Resource(#[from] ResourceError),
     #[error("{0}")]
     Read(String),
 }
 
-/// The result of a round that has written its status.
-struct FinishedRound {
-    client: ResourceClient,
+/// The result of one periodic check of the agent, after it has written the `ClusterSkew` status.
+struct FinishedCheck {
+    client: ClusterSkewClient,
     /// What `/version` answered before the cluster was read.
     version: Option<VersionAnswer>,
     is_upgrading: bool,
-    /// The required gaps of the targets that are not reached.
+    /// The required data that is missing, for the target versions that the control plane does not run yet.
     gaps: Vec<Gap>,
-    /// A line for the log.
+    /// The log line with the result for each target version.
     line: String,
 }
 
 impl Agent {
-    fn run_rounds(&self) -> std::convert::Infallible {
+    fn check_periodically_forever(&self) -> std::convert::Infallible {
         let interval = self.options.interval;
         let (mut last_line, mut retry) = (String::new(), FIRST_RETRY);
         let mut log = |line: String| {
@@ -133,11 +137,11 @@ impl Agent {
                 last_line = line;
             }
         };
-        let (mut judged_version, mut doubts) = (None, Doubts::default());
-        let mut gaps = OpenGaps::default();
+        let (mut judged_version, mut doubts) = (None, ReadFailureHistory::default());
+        let mut gaps = MissingDataAges::default();
         loop {
             let begun = Instant::now();
-            match self.run_round(begun, judged_version.as_ref(), &mut doubts) {
+            match self.check_cluster_and_write_status(begun, judged_version.as_ref(), &mut doubts) {
                 Ok(done) => {
                     log(done.line);
                     (retry, judged_version) = (FIRST_RETRY, done.version);
@@ -146,11 +150,11 @@ impl Agent {
                     } else {
                         interval
                     };
-                    let pause = gaps.record_gaps_and_choose_pause(&done.gaps, begun, longest);
-                    wait_for_next_round(&done.client, judged_version.as_ref(), begun, jittered(pause));
+                    let pause = gaps.record_and_choose_pause_until_recheck(&done.gaps, begun, longest);
+                    sleep_until_next_check(&done.client, judged_version.as_ref(), begun, jittered(pause));
                 }
                 Err(error) => {
-                    log(join_messages(chain(&error)));
+                    log(join_messages_without_repeats(error_and_its_causes(&error)));
                     std::thread::sleep(jittered(retry.min(interval)));
                     retry = (retry * 2).min(LONGEST_RETRY);
                 }
@@ -158,35 +162,36 @@ impl Agent {
         }
     }
 
-    /// Checks the cluster and writes the status. The last status was for `judged_version`.
-    fn run_round(
+    /// Checks the cluster once and writes the `ClusterSkew` status. If the cluster cannot be read, the previous status is
+    /// kept for two check intervals, or until `/version` no longer answers with `last_checked_server_version`.
+    fn check_cluster_and_write_status(
         &self,
-        begun: Instant,
-        judged_version: Option<&VersionAnswer>,
-        doubts: &mut Doubts,
-    ) -> Result<FinishedRound, RoundError> {
+        check_start: Instant,
+        last_checked_server_version: Option<&VersionAnswer>,
+        failure_history: &mut ReadFailureHistory,
+    ) -> Result<FinishedCheck, PeriodicCheckError> {
         let now = Timestamp::now();
-        let client = ResourceClient::open(&self.options.connect, &self.options.name)?;
+        let client = ClusterSkewClient::open(&self.options.connect, &self.options.name)?;
         let ClusterSkew {
             metadata,
             spec,
             status,
         } = client.get()?;
-        self.metrics.set_targets(&spec.targets);
+        self.metrics.set_target_versions(&spec.targets);
         let before = status.unwrap_or_default();
-        let round = Round {
+        let round = CheckTimeAndGeneration {
             generation: metadata.generation.unwrap_or_default(),
             now,
             lifetime: self.metrics.result_lifetime(),
         };
         let version = client.server_version();
-        let (judged, failed) = match self.judge_targets(&spec, doubts) {
+        let (judged, failed) = match self.judge_targets_and_list_k0s_read_failures(&spec, failure_history) {
             Ok(judged) => judged,
             Err(refusal) => {
-                let has_changed = judged_version
+                let has_changed = last_checked_server_version
                     .zip(version.as_ref())
                     .is_some_and(|(then, now)| then != now);
-                let since = if self.metrics.is_overdue() {
+                let since = if self.metrics.has_no_success_for_two_intervals() {
                     Some("for two intervals")
                 } else {
                     has_changed.then_some("since its version changed")
@@ -195,13 +200,13 @@ impl Agent {
                     let why = format!("the cluster could not be read {since}: {}", refusal.error);
                     client.write_status(&status::status_after_failed_read(round, &spec, &why, &before))?;
                 }
-                return Err(RoundError::Read(refusal.error));
+                return Err(PeriodicCheckError::Read(refusal.error));
             }
         };
-        self.metrics.set_results(&judged);
+        self.metrics.set_metrics_from_judged_targets(&judged);
         let status = status::status_after_judgement(round, &judged, &before);
         client.write_status(&status)?;
-        self.metrics.record_success(begun);
+        self.metrics.record_successful_check(check_start);
         let verdicts: Vec<_> = status
             .targets
             .iter()
@@ -209,25 +214,26 @@ impl Agent {
             .chain(failed)
             .collect();
         let mut reports = judged.iter().filter_map(|judged| judged.outcome.as_ref().ok());
-        Ok(FinishedRound {
+        Ok(FinishedCheck {
             client,
             version,
             is_upgrading: reports.any(|report| report.control_plane.oldest != report.control_plane.newest),
             gaps: judged
                 .iter()
-                .flat_map(JudgedTarget::required_gaps)
+                .flat_map(JudgedTarget::missing_required_data)
                 .cloned()
                 .collect(),
             line: format!("clusterskew/{}: {}", self.options.name, verdicts.join(", ")),
         })
     }
 
-    /// Judges every target from one reading. Also returns the [`controller_list_failures`] of that reading.
-    fn judge_targets(
+    /// Reads the cluster once and judges it for every target version of the spec. Also returns a log line for each list of
+    /// k0s controllers that could not be read.
+    fn judge_targets_and_list_k0s_read_failures(
         &self,
         spec: &ClusterSkewSpec,
-        doubts: &mut Doubts,
-    ) -> Result<(Vec<JudgedTarget>, Vec<String>), Refusal> {
+        failure_history: &mut ReadFailureHistory,
+    ) -> Result<(Vec<JudgedTarget>, Vec<String>), ReportFailure> {
         let question = |target: &str| {
             let query = [
                 ("target", target),
@@ -238,7 +244,7 @@ impl Agent {
                 ),
             ];
             let query = query.map(|(name, value)| (name.to_owned(), value.to_owned()));
-            self.program.parse_question(&query, None)
+            self.program.parse_report_request(&query, None)
         };
         let mut read = None;
         let mut judged = Vec::new();
@@ -248,7 +254,7 @@ impl Agent {
                 Ok(question) => {
                     let cluster = match read.take() {
                         Some(cluster) => cluster,
-                        None => read_cluster(&question, doubts)?,
+                        None => read_cluster_retrying_new_403(&question, failure_history)?,
                     };
                     question
                         .judge(read.insert(cluster).clone())
@@ -260,33 +266,39 @@ impl Agent {
                 outcome,
             });
         }
-        Ok((judged, read.iter().flat_map(controller_list_failures).collect()))
+        Ok((
+            judged,
+            read.iter().flat_map(log_lines_for_failed_k0s_lists).collect(),
+        ))
     }
 }
 
-/// Reads the cluster, and reads it again after a new 403, which a kube-apiserver also gives while it starts. The new
-/// version of a restarted kube-apiserver starts a round at just that moment, and the verdict would be unknown for a whole
-/// interval.
-fn read_cluster(question: &Question, doubts: &mut Doubts) -> Result<Snapshot, Refusal> {
+/// Reads the cluster, and reads it again after a new 403, which a kube-apiserver also gives while it starts. The agent
+/// starts a check at just that moment, because it sees the new server version, and the verdict would be unknown for a
+/// whole interval.
+fn read_cluster_retrying_new_403(
+    question: &ReportRequest,
+    failure_history: &mut ReadFailureHistory,
+) -> Result<Snapshot, ReportFailure> {
     loop {
         let cluster = question.read_cluster()?;
-        match doubts.pause_before_retry(&cluster.observed) {
+        match failure_history.retry_pause_if_newly_forbidden(&cluster.observed) {
             Some(pause) => std::thread::sleep(pause),
             None => return Ok(cluster),
         }
     }
 }
 
-/// Sleeps until `pause` has passed since `round_start`, until the resource has a spec that was not checked yet, or until the
-/// server has another version than `judged_version`.
-fn wait_for_next_round(
-    client: &ResourceClient,
-    judged_version: Option<&VersionAnswer>,
-    round_start: Instant,
+/// Sleeps until `pause` has passed since `last_check_start`, until the `ClusterSkew` has a spec that was not checked yet,
+/// or until the server has another version than `last_checked_server_version`.
+fn sleep_until_next_check(
+    client: &ClusterSkewClient,
+    last_checked_server_version: Option<&VersionAnswer>,
+    last_check_start: Instant,
     pause: Duration,
 ) {
     loop {
-        let left = pause.saturating_sub(round_start.elapsed());
+        let left = pause.saturating_sub(last_check_start.elapsed());
         std::thread::sleep(left.min(POLL_INTERVAL));
         // An error is left to the next round, which reports it.
         let is_new = |resource: ClusterSkew| {
@@ -295,7 +307,7 @@ fn wait_for_next_round(
         let is_upgraded = || {
             client
                 .server_version()
-                .is_some_and(|now| Some(&now) != judged_version)
+                .is_some_and(|now| Some(&now) != last_checked_server_version)
         };
         if left <= POLL_INTERVAL || client.get().is_ok_and(is_new) || is_upgraded() {
             return;

@@ -13,38 +13,39 @@ use crate::inventory::version::Minor;
 use crate::policy::question::Target;
 use crate::render::sentences;
 use crate::report::{Judgement, Report, TargetAsked, Verdict};
-use crate::serve::unseen::append_why_k0s_controllers_are_unseen;
+use crate::serve::unseen::append_why_k0s_controllers_are_missing;
 
-/// A target of the spec with its judgement, or the reason why there is none.
+/// A target version of the `ClusterSkew` spec, with the report for it or the reason why there is none.
 pub(super) struct JudgedTarget {
     pub(super) target: String,
     pub(super) outcome: Result<Judgement, String>,
 }
 
 impl JudgedTarget {
-    /// The required gaps of this target's report. A reached target has none, because its verdict does not count.
-    pub(super) fn required_gaps(&self) -> impl Iterator<Item = &Gap> {
+    /// The required data that this target's report is missing. Nothing if the control plane already runs the target
+    /// version, because the verdict then does not count.
+    pub(super) fn missing_required_data(&self) -> impl Iterator<Item = &Gap> {
         let open = self
             .outcome
             .iter()
-            .filter(|report| !is_target_reached(&self.target, report));
+            .filter(|report| !do_apiservers_already_run_target(&self.target, report));
         open.flat_map(|report| &report.not_assessed)
             .filter(|gap| gap.required)
     }
 }
 
-/// The time of a round, and the generation of the spec that it checks.
+/// The time of one check by the agent, how long its result is valid, and the generation of the spec that it checks.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Round {
+pub(super) struct CheckTimeAndGeneration {
     pub(super) generation: i64,
     pub(super) now: Timestamp,
-    /// How long the result is valid.
+    /// How long the `ClusterSkew` status that this check writes stays valid, counted from the time of the check.
     pub(super) lifetime: Duration,
 }
 
-/// The status after the cluster was read and judged.
+/// The `ClusterSkew` status after the cluster was read and judged for each target version.
 pub(super) fn status_after_judgement(
-    round: Round,
+    this_check: CheckTimeAndGeneration,
     judged: &[JudgedTarget],
     previous_status: &ClusterSkewStatus,
 ) -> ClusterSkewStatus {
@@ -58,7 +59,7 @@ pub(super) fn status_after_judgement(
         let line = "every target is reached";
         let message = highest.map_or_else(
             || line.to_owned(),
-            |report| append_why_k0s_controllers_are_unseen(line, report),
+            |report| append_why_k0s_controllers_are_missing(line, report),
         );
         ("True", REACHED, message)
     } else if let Some(blocked) = counted
@@ -72,11 +73,22 @@ pub(super) fn status_after_judgement(
         ("True", "Ready", counted[0].message.clone())
     };
     ClusterSkewStatus {
-        observed_generation: round.generation,
+        observed_generation: this_check.generation,
         server_version: server_version.unwrap_or_default(),
-        evaluated_at: format_timestamp(round.now),
-        valid_until: format_timestamp(round.now.checked_add(round.lifetime).unwrap_or(Timestamp::MAX)),
-        conditions: vec![ready_condition(round, status, reason, message, previous_status)],
+        evaluated_at: format_timestamp(this_check.now),
+        valid_until: format_timestamp(
+            this_check
+                .now
+                .checked_add(this_check.lifetime)
+                .unwrap_or(Timestamp::MAX),
+        ),
+        conditions: vec![build_ready_condition(
+            this_check,
+            status,
+            reason,
+            message,
+            previous_status,
+        )],
         lagging_kubelets: (lagging.iter().take(MOST_LAGGING))
             .map(|kubelet| LaggingKubelet {
                 node: kubelet.node.clone(),
@@ -88,15 +100,15 @@ pub(super) fn status_after_judgement(
     }
 }
 
-/// The status after the cluster could not be read for too long: the results stay with their date, and no target is
-/// ready.
+/// The `ClusterSkew` status after the cluster could not be read for too long. No target is ready, and the server version
+/// and the times are those of the previous status.
 pub(super) fn status_after_failed_read(
-    round: Round,
+    this_check: CheckTimeAndGeneration,
     spec: &ClusterSkewSpec,
-    why: &str,
+    failure_message: &str,
     previous_status: &ClusterSkewStatus,
 ) -> ClusterSkewStatus {
-    let message = why.to_owned();
+    let message = failure_message.to_owned();
     let target_of = |target: &String| TargetStatus {
         verdict: Verdict::Unknown.name().to_owned(),
         ready: false,
@@ -112,13 +124,13 @@ pub(super) fn status_after_failed_read(
         }
     };
     ClusterSkewStatus {
-        observed_generation: round.generation,
+        observed_generation: this_check.generation,
         server_version: previous_status.server_version.clone(),
         evaluated_at: or_never(&previous_status.evaluated_at),
         valid_until: or_never(&previous_status.valid_until),
         targets: spec.targets.iter().map(target_of).collect(),
-        conditions: vec![ready_condition(
-            round,
+        conditions: vec![build_ready_condition(
+            this_check,
             "Unknown",
             READ_FAILED,
             message.clone(),
@@ -145,10 +157,10 @@ fn target_status(judged: &JudgedTarget) -> TargetStatus {
             };
         }
     };
-    if is_target_reached(target, report) {
+    if do_apiservers_already_run_target(target, report) {
         return TargetStatus {
             reason: REACHED.to_owned(),
-            message: append_why_k0s_controllers_are_unseen(
+            message: append_why_k0s_controllers_are_missing(
                 &format!("every kube-apiserver runs {target} or newer"),
                 report,
             ),
@@ -163,16 +175,18 @@ fn target_status(judged: &JudgedTarget) -> TargetStatus {
         Verdict::Ready | Verdict::Unknown => (true, "Ready"),
     };
     let mut line = match reason {
-        GATE_FAILED => sentences::verdict_with_causes(report),
+        GATE_FAILED => sentences::verdict_with_gate_failure_reasons(report),
         _ => sentences::verdict(report),
     };
     // A target that already runs is a gap too. A gap of an unread version is named first, because only that keeps the
     // target from being reached.
-    let gaps = judged.required_gaps();
+    let gaps = judged.missing_required_data();
     if let Some(gap) = gaps.min_by_key(|gap| gap.capability() == Capability::Target) {
         line = format!(
             "{line} · {}",
-            report.masker.mask(&sentences::gap_brief(&gap.reason))
+            report
+                .masker
+                .mask(&sentences::brief_missing_data_reason(&gap.reason))
         );
     }
     let move_first = report.path.last().map_or(&[][..], |hop| &hop.move_first);
@@ -189,7 +203,7 @@ fn target_status(judged: &JudgedTarget) -> TargetStatus {
         verdict: report.verdict.name().to_owned(),
         ready,
         reason: reason.to_owned(),
-        message: append_why_k0s_controllers_are_unseen(&line, report),
+        message: append_why_k0s_controllers_are_missing(&line, report),
         move_first: MoveFirst {
             nodes: saturating_i64(move_first.len()),
             pools,
@@ -199,8 +213,11 @@ fn target_status(judged: &JudgedTarget) -> TargetStatus {
     }
 }
 
-pub(super) fn is_target_reached(target: &str, report: &Report) -> bool {
-    let is_unread = report.not_assessed.iter().any(Gap::hides_versions);
+pub(super) fn do_apiservers_already_run_target(target: &str, report: &Report) -> bool {
+    let is_unread = report
+        .not_assessed
+        .iter()
+        .any(Gap::is_required_and_hides_versions);
     all_apiservers_run_at_least(
         target,
         report.control_plane.oldest,
@@ -208,11 +225,17 @@ pub(super) fn is_target_reached(target: &str, report: &Report) -> bool {
     )
 }
 
-/// Whether every kube-apiserver runs the `target` minor or a newer one. Unless `are_all_seen`, one may
-/// be a minor below `oldest`, but no more.
-fn all_apiservers_run_at_least(target: &str, oldest: Option<Minor>, are_all_seen: bool) -> bool {
-    match (target.parse(), oldest) {
-        (Ok(Target::Minor(minor)), Some(oldest)) => minor < oldest || minor == oldest && are_all_seen,
+/// Whether every kube-apiserver runs the `target` minor version or a newer one. Unless `are_all_versions_known`, one
+/// kube-apiserver may be a minor version below `oldest_known_apiserver`, but no more.
+fn all_apiservers_run_at_least(
+    target: &str,
+    oldest_known_apiserver: Option<Minor>,
+    are_all_versions_known: bool,
+) -> bool {
+    match (target.parse(), oldest_known_apiserver) {
+        (Ok(Target::Minor(minor)), Some(oldest)) => {
+            minor < oldest || minor == oldest && are_all_versions_known
+        }
         _ => false,
     }
 }
@@ -230,8 +253,8 @@ fn empty_target_status(target: &str) -> TargetStatus {
     }
 }
 
-fn ready_condition(
-    round: Round,
+fn build_ready_condition(
+    this_check: CheckTimeAndGeneration,
     status: &str,
     reason: &str,
     message: String,
@@ -247,10 +270,10 @@ fn ready_condition(
         reason: reason.to_owned(),
         message,
         last_transition_time: same.map_or_else(
-            || format_timestamp(round.now),
+            || format_timestamp(this_check.now),
             |same| same.last_transition_time.clone(),
         ),
-        observed_generation: round.generation,
+        observed_generation: this_check.generation,
     }
 }
 
@@ -270,8 +293,8 @@ mod tests {
     use super::*;
     use crate::judge::{Options, Snapshot, judge};
 
-    fn round(second: i64) -> Round {
-        Round {
+    fn round(second: i64) -> CheckTimeAndGeneration {
+        CheckTimeAndGeneration {
             generation: 3,
             now: Timestamp::from_second(second).unwrap(),
             lifetime: Duration::from_mins(20),
@@ -327,7 +350,10 @@ mod tests {
             outcome: Ok(judge(snapshot, &options).unwrap()),
         }];
         let mut status = status_after_judgement(round(1_800_000_000), &judged, &ClusterSkewStatus::default());
-        (status.conditions.remove(0), judged[0].required_gaps().count())
+        (
+            status.conditions.remove(0),
+            judged[0].missing_required_data().count(),
+        )
     }
 
     #[test]

@@ -7,13 +7,13 @@ use clap::ArgMatches;
 
 use super::flags::CommandLine;
 use super::message::Failure;
-use super::serve::build_query_parser;
+use super::serve::build_server_callbacks;
 use super::server_flags::{AgentAction, AgentFlags};
 use super::{output, usage};
-use crate::agent::{AgentOptions, crd_yaml, run};
+use crate::agent::{AgentOptions, crd_yaml, run_agent_until_stopped};
 use crate::collect::connect::ConnectError;
 use crate::collect::connect::settings::SettingsError;
-use crate::judge::{Origin, Unread};
+use crate::judge::{SnapshotFailure, SnapshotOrigin};
 
 /// The lowest value of `--interval`, the time between two checks of the cluster.
 const MIN_INTERVAL: Duration = Duration::from_secs(1);
@@ -45,14 +45,14 @@ pub(super) fn run_agent(
             "the agent does not take --target: set spec.targets in the ClusterSkew resource".to_owned(),
         ));
     }
-    let program = build_query_parser(flags, matches, arguments)?;
-    let Origin::Live { connect, .. } = (program.parse)(&[], None)?.reading.origin else {
+    let program = build_server_callbacks(flags, matches, arguments)?;
+    let SnapshotOrigin::Live { connect, .. } = (program.parse)(&[], None)?.reading.origin else {
         return Err(usage::usage_error("the agent reads a live cluster".to_owned()));
     };
     if let Err(error @ ConnectError::Settings(SettingsError::Hidden { .. })) =
-        connect.check_cluster_selection()
+        connect.check_that_a_cluster_is_selected()
     {
-        return Err(Unread::of(&error, &connect).into_error());
+        return Err(SnapshotFailure::from_connect_error(&error, &connect).into_error());
     }
     let options = AgentOptions {
         name: agent_flags.name.clone(),
@@ -60,6 +60,6 @@ pub(super) fn run_agent(
         probes: agent_flags.probe_listen,
         connect: *connect,
     };
-    run(program, options).map_err(|error| Failure::from_error(&error))?;
+    run_agent_until_stopped(program, options).map_err(|error| Failure::from_error(&error))?;
     Ok(0)
 }

@@ -11,19 +11,19 @@ use super::flags::{CommandLine, group};
 pub(super) const COMPLETE_NAME: &str = "kubectl_complete-skew";
 
 /// The complete definition of the command line.
-pub(super) fn command() -> &'static clap::Command {
-    static COMMAND: LazyLock<clap::Command> = LazyLock::new(build_command);
+pub(super) fn command_line_definition() -> &'static clap::Command {
+    static COMMAND: LazyLock<clap::Command> = LazyLock::new(build_command_line_definition);
     &COMMAND
 }
 
-fn build_command() -> clap::Command {
+fn build_command_line_definition() -> clap::Command {
     let mut command = CommandLine::command();
     command.build();
-    hide_unaccepted_flags(command)
+    hide_flags_that_subcommands_reject(command)
 }
 
-/// Hides the flags that a command does not accept.
-pub(super) fn hide_unaccepted_flags(mut command: clap::Command) -> clap::Command {
+/// Hides from each subcommand's help the flags that it does not accept.
+pub(super) fn hide_flags_that_subcommands_reject(mut command: clap::Command) -> clap::Command {
     for &(name, foreign) in UNACCEPTED_GROUPS {
         command = command.mut_subcommand(name, |sub| {
             sub.mut_args(|flag| {
@@ -31,9 +31,9 @@ pub(super) fn hide_unaccepted_flags(mut command: clap::Command) -> clap::Command
                 let is_foreign = flag
                     .get_help_heading()
                     .is_some_and(|heading| foreign.contains(&heading));
-                match command_specific_help(name, long) {
+                match flag_help_for_subcommand(name, long) {
                     Some(help) => flag.help(help).long_help(None),
-                    None if is_foreign || command_refuses_flag(name, long) => flag.hide(true),
+                    None if is_foreign || subcommand_refuses_flag(name, long) => flag.hide(true),
                     None => flag,
                 }
             })
@@ -42,8 +42,9 @@ pub(super) fn hide_unaccepted_flags(mut command: clap::Command) -> clap::Command
     command
 }
 
-/// Whether a command refuses this flag although it accepts the flag's group. The command's own error gives the reason.
-fn command_refuses_flag(command: &str, long_flag: &str) -> bool {
+/// Whether a subcommand refuses this flag although it accepts others under the same help heading. The subcommand's own
+/// error gives the reason.
+fn subcommand_refuses_flag(command: &str, long_flag: &str) -> bool {
     matches!(
         (command, long_flag),
         (
@@ -55,14 +56,15 @@ fn command_refuses_flag(command: &str, long_flag: &str) -> bool {
     )
 }
 
-/// Whether every command accepts this flag, whatever its group. That holds for colour and for the logging of requests.
+/// Whether every subcommand accepts this flag, whichever help heading it is under. That holds for `--color` and for
+/// `--v`, which logs requests.
 pub(super) fn is_accepted_by_every_command(flag: &str) -> bool {
     matches!(flag, "--color" | "--v")
 }
 
-/// The help of a flag that has its own meaning or default in a command. The command accepts such a flag, whatever its
-/// group. `None` for any other flag.
-pub(super) fn command_specific_help(command: &str, flag: &str) -> Option<&'static str> {
+/// The help text of a flag that has its own meaning or default in this subcommand, which then accepts it under any help
+/// heading. `None` for any other flag.
+pub(super) fn flag_help_for_subcommand(command: &str, flag: &str) -> Option<&'static str> {
     match (command, flag.trim_start_matches('-')) {
         ("serve" | "agent", "max-memory") => Some(
             "The memory for one cluster or request, which may have 200 nodes for each MiB; 0 for no limit",
@@ -79,7 +81,7 @@ pub(super) fn command_specific_help(command: &str, flag: &str) -> Option<&'stati
     }
 }
 
-/// The groups of flags that each command does not accept.
+/// For each subcommand, the help headings whose flags it does not accept.
 pub(super) const UNACCEPTED_GROUPS: &[(&str, &[&str])] = &[
     #[cfg(feature = "server")]
     ("serve", &[group::DUMPS, group::FLEET]),
@@ -114,12 +116,12 @@ pub(super) const UNACCEPTED_GROUPS: &[(&str, &[&str])] = &[
 ];
 
 /// The flags of these help groups that are on the command line, each as `--name`, in the order of the help.
-pub(super) fn typed_flags_in_groups(matches: &ArgMatches, groups: &[&str]) -> Vec<String> {
-    command()
+pub(super) fn given_flags_under_help_headings(matches: &ArgMatches, headings: &[&str]) -> Vec<String> {
+    command_line_definition()
         .get_arguments()
         .filter(|flag| {
             flag.get_help_heading()
-                .is_some_and(|heading| groups.contains(&heading))
+                .is_some_and(|heading| headings.contains(&heading))
         })
         .filter(|flag| matches.value_source(flag.get_id().as_str()) == Some(ValueSource::CommandLine))
         .filter_map(|flag| flag.get_long().map(|long| format!("--{long}")))

@@ -6,7 +6,7 @@ use crate::collect::dump::Input;
 use crate::inventory::version::Minor;
 use crate::policy::question::{FailOn, Target};
 
-/// The target of the example if `--target` is not given.
+/// The target of `kubectl skew demo` if `--target` is not given.
 const TARGET: Minor = Minor::new(37);
 
 pub(super) fn example_cluster_dump() -> Input {
@@ -16,7 +16,8 @@ pub(super) fn example_cluster_dump() -> Input {
     }
 }
 
-/// The flags with the example's own defaults: a target that shows a path, and a gate that fails only with `--preflight`.
+/// Adds the defaults of `kubectl skew demo`: a target, so that the report shows an upgrade path, and `--fail-on never`
+/// unless `--preflight` is given.
 pub(super) fn with_demo_defaults(mut flags: CommandLine) -> CommandLine {
     if !flags.target.rollback {
         flags.target.target = flags.target.target.or(Some(Target::Minor(TARGET)));

@@ -8,8 +8,8 @@ use clap::FromArgMatches as _;
 use clap::error::ErrorKind;
 
 use super::definition::{
-    COMPLETE_NAME, UNACCEPTED_GROUPS, command, command_specific_help, is_accepted_by_every_command,
-    typed_flags_in_groups,
+    COMPLETE_NAME, UNACCEPTED_GROUPS, command_line_definition, flag_help_for_subcommand,
+    given_flags_under_help_headings, is_accepted_by_every_command,
 };
 use super::flags::{Command, CommandLine};
 use super::message::{self, FAILED, Failure};
@@ -21,7 +21,7 @@ use super::{completion, demo, explain, help, judge, output, save, usage};
 ///
 /// It is meant to run once in a process, because it may end the process at `--max-memory`.
 pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
-    message::report_panics();
+    message::install_panic_hook();
     let mut arguments = arguments.into_iter();
     let program = arguments.next().unwrap_or_default();
     let arguments: Vec<OsString> = arguments.collect();
@@ -34,7 +34,7 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     if arguments.first().is_some_and(|word| word == "__complete") {
         return completion::print_completions(&arguments[1..]);
     }
-    let outcome = dispatch(&arguments);
+    let outcome = parse_and_run_command(&arguments);
     #[cfg(feature = "live")]
     crate::collect::connect::kill_running_credential_plugins();
     match outcome {
@@ -46,8 +46,8 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     }
 }
 
-fn dispatch(arguments: &[OsString]) -> Result<u8, Failure> {
-    let command = command();
+fn parse_and_run_command(arguments: &[OsString]) -> Result<u8, Failure> {
+    let command = command_line_definition();
     let words =
         std::iter::once(OsString::from("kubectl skew")).chain(repeat_filename_flag_for_each_dump(arguments));
     let words: Vec<OsString> = words.collect();
@@ -61,16 +61,19 @@ fn dispatch(arguments: &[OsString]) -> Result<u8, Failure> {
         let foreign = UNACCEPTED_GROUPS.iter().find(|(known, _)| *known == name);
         let foreign = foreign.map_or(&[][..], |(_, groups)| groups);
         let is_refused = |flag: &String| {
-            !is_accepted_by_every_command(flag) && command_specific_help(name, flag).is_none()
+            !is_accepted_by_every_command(flag) && flag_help_for_subcommand(name, flag).is_none()
         };
-        if let Some(flag) = typed_flags_in_groups(inner, foreign).into_iter().find(is_refused) {
+        if let Some(flag) = given_flags_under_help_headings(inner, foreign)
+            .into_iter()
+            .find(is_refused)
+        {
             return Err(usage::unaccepted_flag_error(name, &flag));
         }
     }
     match &flags.command {
         None => judge::judge_and_report(&flags, &matches, false),
         Some(Command::Demo) => judge::judge_and_report(&demo::with_demo_defaults(flags), &matches, true),
-        Some(Command::Explain { key }) => explain::explain(&flags, &matches, key.as_deref()),
+        Some(Command::Explain { key }) => explain::run_explain_command(&flags, &matches, key.as_deref()),
         Some(Command::Save { file, force, redact }) => {
             let wanted = save::SaveOptions {
                 file,
@@ -80,7 +83,9 @@ fn dispatch(arguments: &[OsString]) -> Result<u8, Failure> {
             save::save_cluster_dump(&flags, &matches, &wanted)
         }
         Some(Command::Wait(typed)) => super::wait::wait_for_conditions(&flags, &matches, typed),
-        Some(Command::Completion { shell, install }) => completion::print_or_install_script(*shell, *install),
+        Some(Command::Completion { shell, install }) => {
+            completion::print_or_install_completion_script(*shell, *install)
+        }
         #[cfg(feature = "server")]
         Some(Command::Serve(typed)) => serve::run_http_server(&flags, &matches, arguments, typed),
         #[cfg(feature = "server")]
@@ -114,35 +119,37 @@ fn repeat_filename_flag_for_each_dump(arguments: &[OsString]) -> Vec<OsString> {
 }
 
 /// Prints the help or the version, which clap reports as errors too. Any other error of clap becomes a usage error.
-fn print_help_or_usage_error(error: &clap::Error, words: &[OsString]) -> Result<u8, Failure> {
+fn print_help_or_usage_error(error: &clap::Error, arguments: &[OsString]) -> Result<u8, Failure> {
     // clap decides by itself whether the terminal shows colour.
     let printed = match error.kind() {
         ErrorKind::DisplayVersion => {
             // clap stops at `--version`, and would ignore a version after it.
-            let mut rest = words
+            let mut rest = arguments
                 .iter()
                 .skip_while(|word| *word != "--version" && *word != "-V");
-            let is_value = |word: &&str| !word.starts_with('-') && command().find_subcommand(word).is_none();
+            let is_value = |word: &&str| {
+                !word.starts_with('-') && command_line_definition().find_subcommand(word).is_none()
+            };
             match rest.nth(1).and_then(|word| word.to_str()).filter(is_value) {
                 Some(value) => return Err(usage::version_with_value_error(value)),
                 None => error.print(),
             }
         }
         ErrorKind::DisplayHelp => {
-            let is_short = words.iter().any(|word| word == "-h");
+            let is_short = arguments.iter().any(|word| word == "-h");
             let page = if is_short {
                 help::short_help_command()
             } else {
                 help::long_help_command()
             };
-            match page.try_get_matches_from(words) {
+            match page.try_get_matches_from(arguments) {
                 Err(help) if help.kind() == ErrorKind::DisplayHelp => help.print(),
                 // A switch with a value, such as `--quiet=false`, precedes the help flag. The definitions for the help
                 // pages reject that form.
                 _ => error.print(),
             }
         }
-        _ => return Err(usage::failure_from_clap_error(error, command())),
+        _ => return Err(usage::failure_from_clap_error(error, command_line_definition())),
     };
     match printed {
         Err(source) if source.kind() != std::io::ErrorKind::BrokenPipe => {
@@ -154,6 +161,6 @@ fn print_help_or_usage_error(error: &clap::Error, words: &[OsString]) -> Result<
 
 fn print_man_page() -> Result<u8, Failure> {
     let page = help::man_page()
-        .map_err(|error| Failure::new("cannot write the man page").because(error.to_string()))?;
+        .map_err(|error| Failure::new("cannot write the man page").with_cause(error.to_string()))?;
     output::print_and_succeed(&page)
 }

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use clap::{ArgAction, Args, Parser, Subcommand};
 
 use super::examples;
-use super::values::{self, FileFormat, ShellName, Switch as _};
-use crate::collect::cap::Cap;
+use super::values::{self, BooleanFlagExt as _, OutputFile, ShellName};
+use crate::collect::cap::ObjectCountCap;
 use crate::policy::platforms::PolicyChoice;
 use crate::policy::question::{FailOn, Target};
 use crate::render::{Format, GroupBy, SortBy, View};
@@ -184,7 +184,7 @@ pub(super) struct DumpFlags {
     #[arg(short, long, visible_alias = "files", global = true, value_name = "DUMP", action = ArgAction::Append)]
     pub(super) filename: Vec<PathBuf>,
     /// The memory limit for one cluster or dump; 0 for no limit
-    #[arg(long, global = true, value_name = "MIB", default_value_t = Cap::DEFAULT_MEBIBYTES, value_parser = super::memory::parse_mebibytes)]
+    #[arg(long, global = true, value_name = "MIB", default_value_t = ObjectCountCap::DEFAULT_MEBIBYTES, value_parser = super::memory::parse_mebibytes)]
     pub(super) max_memory: usize,
 }
 
@@ -210,7 +210,7 @@ pub(super) struct FleetFlags {
 }
 
 impl FleetFlags {
-    pub(super) fn is_asked_for(&self) -> bool {
+    pub(super) fn selects_many_clusters(&self) -> bool {
         self.all_contexts || self.each || !self.contexts.is_empty()
     }
 }
@@ -271,8 +271,8 @@ pub(super) struct OutputFlags {
           ignore_case = true)]
     pub(super) output: Format,
     /// Also write the report to a file; repeatable
-    #[arg(long, global = true, value_name = "FORMAT=PATH", action = ArgAction::Append, value_parser = values::file_format_parser())]
-    pub(super) output_file: Vec<FileFormat>,
+    #[arg(long, global = true, value_name = "FORMAT=PATH", action = ArgAction::Append, value_parser = values::output_file_parser())]
+    pub(super) output_file: Vec<OutputFile>,
     /// Explore the report full-screen; ? shows the keys
     #[arg(short, long, global = true, boolean_flag())]
     pub(super) interactive: bool,
@@ -280,10 +280,10 @@ pub(super) struct OutputFlags {
     #[arg(short, long, global = true, boolean_flag())]
     pub(super) watch: bool,
     /// Watch until the verdict is ready or the report changes, and exit with that report's code
-    #[arg(long, global = true, value_name = "CONDITION", value_parser = values::until_parser())]
+    #[arg(long, global = true, value_name = "CONDITION", value_parser = values::until_flag_parser())]
     pub(super) until: Option<values::Until>,
     /// Show only nodes with these labels or in pool/NAME, and their pools' findings and steps; all nodes are checked
-    #[arg(short = 'l', long, global = true, value_name = "SELECTOR", value_parser = values::selector_parser())]
+    #[arg(short = 'l', long, global = true, value_name = "SELECTOR", value_parser = values::selector_flag_parser())]
     pub(super) selector: Option<crate::inventory::selector::Selector>,
     /// Like -l, for nodes that are out of policy today or on the way, or that an unfinished upgrade still needs
     #[arg(long, global = true, value_name = "WHICH", value_parser = ["problems"])]
@@ -322,7 +322,7 @@ pub(super) struct OutputFlags {
 #[command(next_help_heading = group::CONNECTION)]
 pub(super) struct ConnectionFlags {
     /// The kubeconfig file
-    #[arg(long, global = true, value_name = "FILE", value_parser = values::path_or_none_parser())]
+    #[arg(long, global = true, value_name = "FILE", value_parser = values::possibly_empty_path_parser())]
     pub(super) kubeconfig: Option<PathBuf>,
     /// The kubeconfig context
     #[arg(long, global = true, value_name = "NAME")]
@@ -352,13 +352,13 @@ pub(super) struct ConnectionFlags {
     #[arg(long = "as-user-extra", global = true, value_name = "KEY=VALUE", action = ArgAction::Append)]
     pub(super) impersonate_extra: Vec<String>,
     /// The certificate authority (CA) file
-    #[arg(long, global = true, value_name = "FILE", value_parser = values::path_or_none_parser())]
+    #[arg(long, global = true, value_name = "FILE", value_parser = values::possibly_empty_path_parser())]
     pub(super) certificate_authority: Option<PathBuf>,
     /// The client certificate file
-    #[arg(long, global = true, value_name = "FILE", value_parser = values::path_or_none_parser())]
+    #[arg(long, global = true, value_name = "FILE", value_parser = values::possibly_empty_path_parser())]
     pub(super) client_certificate: Option<PathBuf>,
     /// The client key file
-    #[arg(long, global = true, value_name = "FILE", value_parser = values::path_or_none_parser())]
+    #[arg(long, global = true, value_name = "FILE", value_parser = values::possibly_empty_path_parser())]
     pub(super) client_key: Option<PathBuf>,
     /// The name to expect in the server's certificate
     #[arg(long, global = true, value_name = "NAME")]
@@ -373,7 +373,7 @@ pub(super) struct ConnectionFlags {
     #[arg(long, global = true, boolean_flag())]
     pub(super) disable_compression: bool,
     /// Ignored: nothing is cached
-    #[arg(long, global = true, value_name = "DIR", value_parser = values::path_or_none_parser())]
+    #[arg(long, global = true, value_name = "DIR", value_parser = values::possibly_empty_path_parser())]
     pub(super) cache_dir: Option<PathBuf>,
     /// How many objects to request at once, 0 for all; the default depends on the list
     #[arg(long, global = true, value_name = "N", allow_negative_numbers = true,

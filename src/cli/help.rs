@@ -6,17 +6,17 @@ use clap::{Arg, ArgAction, Command, CommandFactory as _};
 use clap_mangen::Man;
 use clap_mangen::roff::{Roff, bold, roman};
 
-use super::definition::hide_unaccepted_flags;
+use super::definition::hide_flags_that_subcommands_reject;
 use super::examples::EXAMPLES;
 use super::flags::{CommandLine, group};
 
 /// The clap definition that prints `--help` and the man page. It is not used for a run, because its switches do not take
 /// `=false`.
 pub(super) fn long_help_command() -> Command {
-    let mut command = CommandLine::command().mut_args(without_boolean_value);
-    command = command.mut_subcommands(|sub| sub.mut_args(without_boolean_value));
+    let mut command = CommandLine::command().mut_args(hide_boolean_value_in_help);
+    command = command.mut_subcommands(|sub| sub.mut_args(hide_boolean_value_in_help));
     command.build();
-    hide_unaccepted_flags(command)
+    hide_flags_that_subcommands_reject(command)
 }
 
 /// The clap definition that prints `-h`, with the examples first.
@@ -65,7 +65,8 @@ pub(super) fn man_page() -> std::io::Result<Vec<u8>> {
     Ok(page)
 }
 
-/// The flags as Markdown tables for the manual: those that all commands share, then those of the named commands.
+/// The flags as Markdown tables for the manual: if `shared` is set, those that all subcommands share; then those of the
+/// subcommands in `commands`.
 pub fn flag_tables(shared: bool, commands: &[&str]) -> String {
     let root = long_help_command();
     let mut groups: Vec<(String, Vec<&Arg>)> = Vec::new();
@@ -97,7 +98,7 @@ pub fn flag_tables(shared: bool, commands: &[&str]) -> String {
             .map(|flag| {
                 format!(
                     "{}`--{}`",
-                    short_flag_prefix(flag),
+                    markdown_short_flag_prefix(flag),
                     flag.get_long().unwrap_or_default()
                 )
             })
@@ -117,13 +118,13 @@ fn is_same_flag_as_in_kubectl(flag: &Arg) -> bool {
         )
 }
 
-fn short_flag_prefix(flag: &Arg) -> String {
+fn markdown_short_flag_prefix(flag: &Arg) -> String {
     let short = flag.get_short();
     short.map_or_default(|short| format!("`-{short}`, "))
 }
 
 fn markdown_row_for_flag(flag: &Arg) -> String {
-    let short = short_flag_prefix(flag);
+    let short = markdown_short_flag_prefix(flag);
     let mut text = flag.get_help().map_or_default(ToString::to_string);
     if flag.get_action().takes_values() {
         let values = flag.get_possible_values();
@@ -146,7 +147,7 @@ fn markdown_row_for_flag(flag: &Arg) -> String {
 }
 
 /// Changes a boolean flag so that the help shows it without `[=<BOOL>]`.
-fn without_boolean_value(flag: Arg) -> Arg {
+fn hide_boolean_value_in_help(flag: Arg) -> Arg {
     if !flag.is_require_equals_set() {
         return flag;
     }

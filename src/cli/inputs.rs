@@ -9,9 +9,9 @@ use super::message::Failure;
 use super::output;
 use super::usage::usage_error;
 use crate::collect::dump::{self, DumpError, DumpRequest, Input};
-use crate::collect::kubeconfig::{Kubeconfig, files_of_this_run};
+use crate::collect::kubeconfig::{Kubeconfig, kubeconfig_paths_to_read};
 use crate::collect::small_file;
-use crate::inventory::labels::Wanted;
+use crate::inventory::labels::WantedMetadataKeys;
 
 pub(super) fn is_dash(path: &Path) -> bool {
     path.as_os_str() == "-"
@@ -43,15 +43,15 @@ pub(super) fn dump_inputs(flags: &CommandLine) -> Vec<Input> {
         .collect()
 }
 
-/// Whether a path has `*` or `?`, and is no name of a file.
-pub(super) fn is_pattern(path: &Path) -> bool {
+/// Whether a path is a glob: it has `*` or `?`, and no file has exactly that name.
+pub(super) fn is_unexpanded_glob(path: &Path) -> bool {
     path.to_string_lossy().contains(['*', '?']) && !path.exists()
 }
 
 /// The paths that a pattern with `*` or `?` matches; `None` if there are none, or the path is no pattern. The shells of
 /// Windows do not expand patterns.
 fn expand_glob(path: &Path) -> Option<Vec<PathBuf>> {
-    let text = path.to_str().filter(|_| is_pattern(path))?;
+    let text = path.to_str().filter(|_| is_unexpanded_glob(path))?;
     let options = glob::MatchOptions {
         case_sensitive: !cfg!(windows),
         require_literal_separator: true,
@@ -72,13 +72,13 @@ fn expand_glob(path: &Path) -> Option<Vec<PathBuf>> {
 
 /// The paths of all files that a run reads, so that no output overwrites them.
 #[derive(Clone, Debug)]
-pub(super) struct Inputs {
+pub(super) struct InputFiles {
     /// Files and directories that flags name, and `-` for standard input.
     named: Vec<PathBuf>,
     kubeconfigs: Vec<PathBuf>,
 }
 
-impl Inputs {
+impl InputFiles {
     pub(super) fn from_flags(flags: &CommandLine) -> Self {
         let (target, connection) = (&flags.target, &flags.connection);
         let dumps = dump_inputs(flags).into_iter().map(|input| match input {
@@ -97,7 +97,7 @@ impl Inputs {
         Self {
             named: dumps.chain(others.cloned()).collect(),
             kubeconfigs: if is_live {
-                files_of_this_run(connection.kubeconfig.as_deref())
+                kubeconfig_paths_to_read(connection.kubeconfig.as_deref())
             } else {
                 Vec::new()
             },
@@ -105,12 +105,12 @@ impl Inputs {
     }
 
     /// Rejects output files that would replace an input or each other.
-    pub(super) fn reject_overwrites<'a>(
+    pub(super) fn reject_colliding_output_paths<'a>(
         &self,
-        written: impl IntoIterator<Item = &'a Path>,
+        output_paths: impl IntoIterator<Item = &'a Path>,
     ) -> Result<(), Failure> {
         let mut earlier: Vec<&Path> = Vec::new();
-        for path in written {
+        for path in output_paths {
             let refused = |why: &str| Err(usage_error(format!("{} {why}", path.display())));
             if self.contains_file(path) {
                 return refused("is an input of this run and would be overwritten");
@@ -124,7 +124,7 @@ impl Inputs {
     }
 
     fn contains_file(&self, path: &Path) -> bool {
-        let Some(file) = output::regular_file_handle(path) else {
+        let Some(file) = output::identity_of_regular_file(path) else {
             return false;
         };
         let is_it = |input: &Path| output::is_same_file(input, path);
@@ -134,7 +134,8 @@ impl Inputs {
             } else if input.is_dir() {
                 let real = path.canonicalize().unwrap_or_default();
                 let mut above = real.ancestors().skip(1);
-                above.any(|it| same_file::is_same_file(it, input).unwrap_or(false)) && is_part_of_dump(&real)
+                above.any(|it| same_file::is_same_file(it, input).unwrap_or(false))
+                    && is_dump_file_in_dump_directory(&real)
             } else {
                 is_it(input)
             }
@@ -146,11 +147,11 @@ impl Inputs {
 }
 
 /// Whether a file in the directory of a dump belongs to the dump. The report of an earlier run does not.
-fn is_part_of_dump(file: &Path) -> bool {
+fn is_dump_file_in_dump_directory(file: &Path) -> bool {
     let request = DumpRequest {
         inputs: vec![Input::Path(file.to_owned())],
         hosted: None,
-        wanted: Wanted::default(),
+        wanted: WantedMetadataKeys::default(),
         server_version: None,
     };
     match dump::observe(&request) {
@@ -171,7 +172,7 @@ fn files_named_in_kubeconfig(kubeconfig: &Path) -> Vec<PathBuf> {
     if !kubeconfig.is_file() || kubeconfig.starts_with("/dev") {
         return Vec::new();
     }
-    let read = Kubeconfig::read(vec![kubeconfig.to_owned()], false).unwrap_or_default();
+    let read = Kubeconfig::read_and_merge(vec![kubeconfig.to_owned()], false).unwrap_or_default();
     let authorities = read.clusters.into_values().map(|it| it.certificate_authority);
     let logins =
         (read.users.into_values()).flat_map(|it| [it.client_certificate, it.client_key, it.token_file]);

@@ -8,27 +8,30 @@ use std::time::Instant;
 
 use clap::ArgMatches;
 
-use super::definition::typed_flags_in_groups;
+use super::definition::given_flags_under_help_headings;
 use super::flags::{CommandLine, group};
-use super::fleet::judge::{JudgedFleet, judge_member, read_and_judge_clusters};
-use super::fleet::members::members_from_flags;
+use super::fleet::judge::{JudgedFleet, judge_cluster_into_fleet_row, read_and_judge_clusters};
+use super::fleet::members::fleet_clusters_from_flags;
 use super::message::Failure;
-use super::request::{self, Showing};
+use super::request::{self, OutputSettings};
 use super::sources;
 use super::usage::usage_error;
 use super::{output, show};
-use crate::collect::masking::Masker;
+use crate::collect::masking::SecretMasker;
 #[cfg(feature = "live")]
 use crate::collect::update::Update;
 #[cfg(feature = "live")]
-use crate::judge::Updates;
-use crate::judge::{Options, ReadCluster, Reading, Snapshot, today};
+use crate::judge::ClusterUpdates;
+use crate::judge::{ClusterToJudge, Options, Snapshot, SnapshotRequest, today};
 use crate::render::Format;
 use crate::report::{Judgement, Location};
-use crate::triage::{App, Ask, Clusters, End, Host, Judging, Session, Start, Theme, Written};
+use crate::triage::{
+    App, CloseReason, ClusterList, InitialState, ReportFn, ReportRequest, TerminalSession, Theme,
+    ViewBackend, WriteOutcome,
+};
 
-/// The credentials that the screen masks. A connection that is renewed adds to them.
-static CREDENTIALS: RwLock<Masker> = RwLock::new(Masker::NONE);
+/// The credentials that the full-screen view masks in every text. A connection that is renewed adds to them.
+static CREDENTIALS: RwLock<SecretMasker> = RwLock::new(SecretMasker::NONE);
 
 /// Added to a signal's number, this is the exit code that shells report for a program ended by that signal.
 const SIGNAL_EXIT_BASE: u8 = 128;
@@ -37,8 +40,8 @@ const SIGNAL_EXIT_BASE: u8 = 128;
 const ACCEPTED_OUTPUT_FLAGS: [&str; 3] = ["--interactive", "--only", "--color"];
 
 /// Rejects flags that do not work with a full screen, before anything is read.
-fn check_flags_and_terminal(flags: &CommandLine, matches: &ArgMatches) -> Result<(), Failure> {
-    let typed = typed_flags_in_groups(matches, &[group::OUTPUT]);
+fn ensure_interactive_view_can_run(flags: &CommandLine, matches: &ArgMatches) -> Result<(), Failure> {
+    let typed = given_flags_under_help_headings(matches, &[group::OUTPUT]);
     if let Some(flag) = typed
         .iter()
         .find(|flag| !ACCEPTED_OUTPUT_FLAGS.contains(&flag.as_str()))
@@ -72,49 +75,57 @@ fn check_flags_and_terminal(flags: &CommandLine, matches: &ArgMatches) -> Result
     )
 }
 
-/// Shows the view, and returns the exit code.
+/// Runs the full-screen view of `-i` until the user closes it, and returns the exit code.
 pub(super) fn run_interactive_view(
     flags: &CommandLine,
     matches: &ArgMatches,
-    is_example: bool,
+    is_demo: bool,
 ) -> Result<u8, Failure> {
-    check_flags_and_terminal(flags, matches)?;
+    ensure_interactive_view_can_run(flags, matches)?;
     let (options, showing) = (
         request::options_from_flags(flags)?,
-        request::showing_from_flags(flags),
+        request::output_settings_from_flags(flags),
     );
-    let end = if flags.fleet.is_asked_for() {
-        show_cluster_list(flags, matches, &options, &showing)?
+    let end = if flags.fleet.selects_many_clusters() {
+        run_view_of_cluster_list(flags, matches, &options, &showing)?
     } else {
-        show_one_cluster(
-            &request::reading_from_flags(flags, matches, is_example)?,
+        run_view_of_one_cluster(
+            &request::snapshot_request_from_flags(flags, matches, is_demo)?,
             &options,
             &showing,
         )?
     };
     Ok(match end {
-        End::Quit | End::Back | End::Open(_) => 0,
-        End::Interrupted => sources::INTERRUPTED,
-        End::Signal(signal) => SIGNAL_EXIT_BASE.saturating_add(u8::try_from(signal).unwrap_or(0)),
+        CloseReason::Quit | CloseReason::Back | CloseReason::Open(_) => 0,
+        CloseReason::Interrupted => sources::INTERRUPTED,
+        CloseReason::Signal(signal) => SIGNAL_EXIT_BASE.saturating_add(u8::try_from(signal).unwrap_or(0)),
     })
 }
 
-fn show_one_cluster(reading: &Reading, options: &Options, showing: &Showing) -> Result<End, Failure> {
+fn run_view_of_one_cluster(
+    request: &SnapshotRequest,
+    options: &Options,
+    settings: &OutputSettings,
+) -> Result<CloseReason, Failure> {
     #[cfg(feature = "live")]
-    let mut updates = Updates::of(reading);
+    let mut updates = ClusterUpdates::for_live_cluster(request);
     #[cfg(feature = "live")]
-    let first = updates
-        .as_mut()
-        .map(|updates| updates.first().map(|(snapshot, _)| snapshot));
+    let first = updates.as_mut().map(|updates| {
+        updates
+            .first_snapshot_and_start_time()
+            .map(|(snapshot, _)| snapshot)
+    });
     #[cfg(not(feature = "live"))]
     let first = None;
-    let snapshot = match first.unwrap_or_else(|| sources::read_cluster(reading)) {
+    let snapshot = match first.unwrap_or_else(|| sources::read_cluster(request)) {
         Ok(snapshot) => snapshot,
-        Err(unread) => return sources::exit_code_or_failure(unread).map(|_| End::Interrupted),
+        Err(unread) => {
+            return sources::interrupt_exit_code_or_read_failure(unread).map(|_| CloseReason::Interrupted);
+        }
     };
     sources::warn_of_unchecked_drains(&snapshot, options.check_drains, "");
-    let mut app = open_cluster_view(snapshot, (options, showing), Instant::now(), false)?;
-    let mut session = start_session(showing)?;
+    let mut app = open_cluster_view(snapshot, (options, settings), Instant::now(), false)?;
+    let mut session = start_terminal_session(settings)?;
     #[cfg(feature = "live")]
     if let Some(updates) = updates {
         app.update(Update::Unchanged(Instant::now()));
@@ -122,20 +133,23 @@ fn show_one_cluster(reading: &Reading, options: &Options, showing: &Showing) -> 
     }
     let end = session.show(&mut app).map_err(|error| terminal_error(&error))?;
     drop(session);
-    if let (End::Quit, Some(words)) = (end, app.summary_after_exit(&theme(showing))) {
+    if let (CloseReason::Quit, Some(words)) = (
+        end,
+        app.verdict_to_print_on_exit(&theme_from_output_settings(settings)),
+    ) {
         output::print_and_succeed(words.as_bytes())?;
     }
     Ok(end)
 }
 
 /// Shows the list of clusters full-screen. Only the cluster that the user opens is watched for changes.
-fn show_cluster_list(
+fn run_view_of_cluster_list(
     flags: &CommandLine,
     matches: &ArgMatches,
     options: &Options,
-    showing: &Showing,
-) -> Result<End, Failure> {
-    let members = members_from_flags(flags, matches)?;
+    settings: &OutputSettings,
+) -> Result<CloseReason, Failure> {
+    let members = fleet_clusters_from_flags(flags, matches)?;
     let mut read_at = vec![Instant::now(); members.len()];
     let Some(JudgedFleet {
         fleet,
@@ -143,74 +157,79 @@ fn show_cluster_list(
         mut kept,
     }) = read_and_judge_clusters(flags, &members, options)?
     else {
-        return Ok(End::Interrupted);
+        return Ok(CloseReason::Interrupted);
     };
-    add_credentials_to_mask(&masker);
+    mask_credentials_on_screen(&masker);
     let fixed = fleet.rows.iter().map(|row| {
         let mut own = options.clone();
-        row.report.pin_relative_target(&mut own.question.target);
+        row.report
+            .replace_relative_target_with_minor(&mut own.question.target);
         own
     });
     let options: Vec<Options> = fixed.collect();
     let names: Vec<String> = fleet.rows.iter().map(|row| row.names[0].clone()).collect();
-    let mut clusters = Clusters::of(fleet, showing.style.only_problems);
-    let mut session = start_session(showing)?;
+    let mut clusters = ClusterList::of(fleet, settings.style.only_problems);
+    let mut session = start_terminal_session(settings)?;
     loop {
         let index = match session
             .show(&mut clusters)
             .map_err(|error| terminal_error(&error))?
         {
-            End::Open(index) => index,
+            CloseReason::Open(index) => index,
             end => return Ok(end),
         };
         let (member, Some(snapshot)) = (&members[index], kept[index].take()) else {
             continue;
         };
         let options = &options[index];
-        let mut app = open_cluster_view(snapshot, (options, showing), read_at[index], true)?
-            .with_fleet_names(names.clone());
+        let mut app = open_cluster_view(snapshot, (options, settings), read_at[index], true)?
+            .with_all_cluster_names(names.clone());
         #[cfg(feature = "live")]
-        if let Some(updates) = Updates::of(&member.reading) {
+        if let Some(updates) = ClusterUpdates::for_live_cluster(&member.reading) {
             app.mark_as_connecting();
             send_updates_to_view(updates, &session);
         }
         match session.show(&mut app).map_err(|error| terminal_error(&error))? {
-            End::Back => {}
+            CloseReason::Back => {}
             end => return Ok(end),
         }
         let (engine, as_of) = app.close();
-        let judged = judge_member(member, options, engine.snapshot.clone());
+        let judged = judge_cluster_into_fleet_row(member, options, engine.snapshot.clone());
         (kept[index], read_at[index]) = (judged.is_ok().then_some(engine.snapshot), as_of);
-        clusters.replace_cluster_row(index, judged.map_err(|failure| failure.line()));
+        clusters.replace_cluster_row(index, judged.map_err(|failure| failure.message_in_one_line()));
     }
 }
 
 fn open_cluster_view<'a>(
     snapshot: Snapshot,
-    (options, showing): (&'a Options, &'a Showing),
-    as_of: Instant,
-    is_in_fleet: bool,
-) -> Result<App<Engine<'a>>, Failure> {
-    let start = Start {
+    (options, settings): (&'a Options, &'a OutputSettings),
+    read_at: Instant,
+    is_opened_from_cluster_list: bool,
+) -> Result<App<SnapshotViewBackend<'a>>, Failure> {
+    let start = InitialState {
         target: options.question.target.clone(),
         assume: options.assume.clone(),
-        only_problems: showing.style.only_problems,
-        as_of: Some(as_of),
-        is_in_fleet,
-        ..Start::default()
+        only_problems: settings.style.only_problems,
+        as_of: Some(read_at),
+        is_in_fleet: is_opened_from_cluster_list,
+        ..InitialState::default()
     };
-    App::new(Engine::new(snapshot, options.clone(), showing)?, start).map_err(Failure::new)
+    App::new(
+        SnapshotViewBackend::new(snapshot, options.clone(), settings)?,
+        start,
+    )
+    .map_err(Failure::new)
 }
 
-fn start_session(showing: &Showing) -> Result<Session<Snapshot>, Failure> {
-    Session::start(theme(showing)).map_err(|error| terminal_error(&error))
+fn start_terminal_session(settings: &OutputSettings) -> Result<TerminalSession<Snapshot>, Failure> {
+    TerminalSession::start(theme_from_output_settings(settings)).map_err(|error| terminal_error(&error))
 }
 
-fn theme(showing: &Showing) -> Theme {
-    Theme::new(showing.style.color, showing.style.utf8).with_credential_masker(&CREDENTIALS)
+fn theme_from_output_settings(settings: &OutputSettings) -> Theme {
+    Theme::new(settings.style.color, settings.style.utf8).with_credential_masker(&CREDENTIALS)
 }
 
-fn add_credentials_to_mask(masker: &Masker) {
+fn mask_credentials_on_screen(masker: &SecretMasker) {
     CREDENTIALS
         .write()
         .unwrap_or_else(PoisonError::into_inner)
@@ -218,31 +237,31 @@ fn add_credentials_to_mask(masker: &Masker) {
 }
 
 fn terminal_error(error: &std::io::Error) -> Failure {
-    Failure::new("the terminal cannot be used").because(error.to_string())
+    Failure::new("the terminal cannot be used").with_cause(error.to_string())
 }
 
 /// Starts a thread that sends the changes of a live cluster to the view that is shown next, until that view is closed.
 #[cfg(feature = "live")]
-fn send_updates_to_view(mut updates: Updates, session: &Session<Snapshot>) {
+fn send_updates_to_view(mut updates: ClusterUpdates, session: &TerminalSession<Snapshot>) {
     updates.follower.stop_messages_and_prompts();
-    let feed = session.feed_for_next_view();
+    let feed = session.update_sender_for_next_view();
     std::thread::spawn(move || updates.all(|update| feed.send(update)));
 }
 
 /// Judges one cluster for the full-screen view, and writes the files that the view exports.
-struct Engine<'a> {
+struct SnapshotViewBackend<'a> {
     snapshot: Snapshot,
-    seen: Arc<ReadCluster>,
-    /// The file and line of each object. Only an exported report needs them.
+    seen: Arc<ClusterToJudge>,
+    /// The dump file and line that each Kubernetes object was read from. Only an exported report needs them.
     locations: Vec<Location>,
     options: Options,
-    showing: &'a Showing,
+    showing: &'a OutputSettings,
 }
 
-impl<'a> Engine<'a> {
-    fn new(snapshot: Snapshot, mut options: Options, showing: &'a Showing) -> Result<Self, Failure> {
-        add_credentials_to_mask(&snapshot.masker);
-        let mut seen = ReadCluster::of(snapshot.clone(), &options)?;
+impl<'a> SnapshotViewBackend<'a> {
+    fn new(snapshot: Snapshot, mut options: Options, settings: &'a OutputSettings) -> Result<Self, Failure> {
+        mask_credentials_on_screen(&snapshot.masker);
+        let mut seen = ClusterToJudge::from_snapshot(snapshot.clone(), &options)?;
         // The view has no gate. While it is open, the cluster may reach its target, and an excluded node may be deleted.
         options.allow_reached = true;
         let locations = std::mem::take(&mut seen.source.locations);
@@ -251,69 +270,79 @@ impl<'a> Engine<'a> {
             seen: Arc::new(seen),
             locations,
             options,
-            showing,
+            showing: settings,
         })
     }
 }
 
-impl Host for Engine<'_> {
-    type Fresh = Snapshot;
+impl ViewBackend for SnapshotViewBackend<'_> {
+    type ClusterData = Snapshot;
 
-    fn judging(&self) -> Judging {
+    fn report_function(&self) -> ReportFn {
         let (seen, options) = (Arc::clone(&self.seen), self.options.clone());
-        Arc::new(move |ask| judge_for_view(&seen, options.clone(), ask))
+        Arc::new(move |ask| compute_requested_report(&seen, options.clone(), ask))
     }
 
-    fn export_names(&mut self, names: &[String], path: &Path, replace: bool) -> Result<Written, String> {
+    fn export_node_names(
+        &mut self,
+        names: &[String],
+        path: &Path,
+        replace: bool,
+    ) -> Result<WriteOutcome, String> {
         write_export_file(self.showing, path, (names.join("\n") + "\n").as_bytes(), replace)
     }
 
-    fn export(
+    fn export_report(
         &mut self,
         judgement: &Judgement,
         format: Format,
         path: &Path,
         replace: bool,
-    ) -> Result<Written, String> {
+    ) -> Result<WriteOutcome, String> {
         let mut judgement = judgement.clone();
         judgement.report.source.locations.clone_from(&self.locations);
         judgement.masker.clone_from(&self.snapshot.masker);
-        let bytes = show::render_to_bytes(&judgement, format, &self.showing.file_style());
+        let bytes = show::render_to_bytes(&judgement, format, &self.showing.style_for_output_files());
         write_export_file(
             self.showing,
             path,
-            &bytes.map_err(|failure| failure.line())?,
+            &bytes.map_err(|failure| failure.message_in_one_line())?,
             replace,
         )
     }
 
-    fn replace(&mut self, fresh: Snapshot) -> Result<(), String> {
-        *self = Self::new(fresh, self.options.clone(), self.showing).map_err(|failure| failure.line())?;
+    fn replace_snapshot(&mut self, fresh: Snapshot) -> Result<(), String> {
+        *self = Self::new(fresh, self.options.clone(), self.showing)
+            .map_err(|failure| failure.message_in_one_line())?;
         Ok(())
     }
 }
 
 fn write_export_file(
-    showing: &Showing,
+    settings: &OutputSettings,
     path: &Path,
     bytes: &[u8],
     may_overwrite: bool,
-) -> Result<Written, String> {
-    showing
+) -> Result<WriteOutcome, String> {
+    settings
         .inputs
-        .reject_overwrites([path])
-        .map_err(|failure| failure.line())?;
+        .reject_colliding_output_paths([path])
+        .map_err(|failure| failure.message_in_one_line())?;
     if !may_overwrite && path.exists() {
-        return Ok(Written::Exists);
+        return Ok(WriteOutcome::Exists);
     }
-    output::write_file(path, bytes).map_err(|error| Failure::from_error(&error).line())?;
-    Ok(Written::Done)
+    output::write_file(path, bytes).map_err(|error| Failure::from_error(&error).message_in_one_line())?;
+    Ok(WriteOutcome::Done)
 }
 
-fn judge_for_view(cluster: &ReadCluster, mut options: Options, ask: &Ask<'_>) -> Result<Judgement, String> {
-    options.question.target.clone_from(&ask.target);
+fn compute_requested_report(
+    cluster: &ClusterToJudge,
+    mut options: Options,
+    request: &ReportRequest<'_>,
+) -> Result<Judgement, String> {
+    options.question.target.clone_from(&request.target);
     options.question.waivers.today = today();
 
-    options.assume = ask.assume.to_vec();
-    (cluster.clone().judge(&options, ask.done)).map_err(|failure| failure.line())
+    options.assume = request.assume.to_vec();
+    (cluster.clone().judge(&options, request.done)).map_err(|failure| failure.message_in_one_line())
 }

@@ -4,19 +4,19 @@
 use std::fmt::Write as _;
 use std::io::Write as _;
 
-use crate::ci_commands::{Escapes, escape_ci_runner_commands};
+use crate::ci_commands::{CiCommandEscapes, escape_ci_runner_commands};
 pub(super) use crate::judge::Error as Failure;
 use crate::progress_line::Stderr;
-use crate::render::escape::{ascii, visible};
+use crate::render::escape::{transliterate_to_ascii, visible};
 
 /// The exit code when the cluster could not be judged.
 pub(super) const FAILED: u8 = 1;
 
 /// The text of the error that ends a run: `error: …`, and the hint on a line of its own.
 fn failure_text(failure: &Failure) -> String {
-    let mut text = format!("error: {}\n", failure.line());
+    let mut text = format!("error: {}\n", failure.message_in_one_line());
     if let Some(hint) = failure.advice() {
-        let _ = writeln!(text, "{}", escape_keeping_line_breaks(hint));
+        let _ = writeln!(text, "{}", escape_controls_except_line_breaks(hint));
     }
     text
 }
@@ -27,7 +27,7 @@ pub(super) fn print_failure(failure: &Failure) {
 }
 
 /// Makes a panic end the run like every other failure: with a hint, and without a report.
-pub(super) fn report_panics() {
+pub(super) fn install_panic_hook() {
     std::panic::set_hook(Box::new(|panic| {
         let payload = panic.payload();
         let text = payload.downcast_ref::<String>().map(String::as_str);
@@ -45,7 +45,7 @@ pub(super) fn report_panics() {
 /// The error for a panic: a bug in this program, with a hint on where to report it.
 fn internal_error(panic_message: &str, source_location: &str) -> Failure {
     Failure::new("internal error, no verdict")
-        .because(format!("{panic_message} ({source_location})"))
+        .with_cause(format!("{panic_message} ({source_location})"))
         .hint(format!(
             "Please report it: {}/issues (attach the dump, if there is one: kubectl skew save FILE --redact -f DUMP)",
             env!("CARGO_PKG_REPOSITORY")
@@ -65,9 +65,9 @@ pub(super) struct PrefixedStderr {
 }
 
 impl PrefixedStderr {
-    pub(super) fn new(name: &str) -> Self {
+    pub(super) fn new(cluster_name: &str) -> Self {
         Self {
-            name: visible(name).into_owned(),
+            name: visible(cluster_name).into_owned(),
             line: Vec::new(),
         }
     }
@@ -89,23 +89,23 @@ impl std::io::Write for PrefixedStderr {
 }
 
 /// Prints a line on standard error, such as a note for which the format on standard output has no place.
-pub(super) fn print_note(line: &str, is_utf8: bool) {
+pub(super) fn print_note_to_stderr(line: &str, allows_utf8: bool) {
     let line = visible(line);
-    if is_utf8 {
+    if allows_utf8 {
         write_to_stderr(&format!("{line}\n"));
     } else {
-        write_to_stderr(&format!("{}\n", ascii(&line)));
+        write_to_stderr(&format!("{}\n", transliterate_to_ascii(&line)));
     }
 }
 
 /// Writes to standard error. If it is closed, nothing can be reported.
 fn write_to_stderr(text: &str) {
-    let text = escape_ci_runner_commands(text, Escapes::SHOWN);
+    let text = escape_ci_runner_commands(text, CiCommandEscapes::SHOWN);
     let _ = Stderr.write_all(text.as_bytes());
 }
 
 /// Escapes every character that could move the cursor or be invisible. Our own line breaks stay.
-pub(super) fn escape_keeping_line_breaks(text: &str) -> String {
+pub(super) fn escape_controls_except_line_breaks(text: &str) -> String {
     let lines: Vec<_> = text.split('\n').map(visible).collect();
     lines.join("\n")
 }
@@ -124,8 +124,8 @@ mod tests {
     #[test]
     fn a_chain_is_printed_once_with_its_hint() {
         let failure = Failure::new("cannot read a.json: no such file")
-            .because("no such file")
-            .because("deeper")
+            .with_cause("no such file")
+            .with_cause("deeper")
             .hint("check the path");
         assert_eq!(
             failure_text(&failure),
@@ -136,7 +136,7 @@ mod tests {
     #[test]
     fn what_could_move_a_terminal_is_escaped() {
         assert_eq!(
-            escape_keeping_line_breaks("a\u{1b}[2Jb\r\u{202e}\nc"),
+            escape_controls_except_line_breaks("a\u{1b}[2Jb\r\u{202e}\nc"),
             "a\\u{1b}[2Jb\\r\\u{202e}\nc"
         );
     }

@@ -37,12 +37,12 @@ pub(super) enum PipeState {
 }
 
 /// A function that generates a text and writes it piece by piece, so that the whole text need not be in memory.
-pub(super) trait Content: Fn(&mut dyn Write) -> io::Result<()> {}
+pub(super) trait ContentWriter: Fn(&mut dyn Write) -> io::Result<()> {}
 
-impl<T: Fn(&mut dyn Write) -> io::Result<()>> Content for T {}
+impl<T: Fn(&mut dyn Write) -> io::Result<()>> ContentWriter for T {}
 
 /// Writes through a buffer. The error is that of `out`, even if a serializer has wrapped it in its own.
-fn write_buffered(content: &impl Content, out: impl Write) -> io::Result<()> {
+fn write_buffered(content: &impl ContentWriter, out: impl Write) -> io::Result<()> {
     let mut out = io::BufWriter::with_capacity(64 << 10, out);
     let written = content(&mut out).or_else(|error| out.write_all(b"\n").and(Err(error)));
     out.flush().and(written)
@@ -52,7 +52,7 @@ pub(super) fn write_stdout(bytes: &[u8]) -> Result<PipeState, OutputError> {
     stream_to_stdout(&|out: &mut dyn Write| out.write_all(bytes))
 }
 
-pub(super) fn stream_to_stdout(content: &impl Content) -> Result<PipeState, OutputError> {
+pub(super) fn stream_to_stdout(content: &impl ContentWriter) -> Result<PipeState, OutputError> {
     match write_buffered(content, io::stdout().lock()) {
         Ok(()) => Ok(PipeState::Open),
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(PipeState::Closed),
@@ -66,7 +66,7 @@ impl From<OutputError> for Failure {
     }
 }
 
-/// Prints the output of a command that has no gate, and returns exit code 0.
+/// Prints the output of a command whose exit code does not depend on a verdict, and returns exit code 0.
 pub(super) fn print_and_succeed(bytes: &[u8]) -> Result<u8, Failure> {
     write_stdout(bytes)?;
     Ok(0)
@@ -79,9 +79,9 @@ pub(super) fn write_file(path: &Path, bytes: &[u8]) -> Result<(), OutputError> {
 
 /// Writes several files: all of them, or none.
 pub(super) fn write_files<'a>(
-    wanted: impl IntoIterator<Item = (&'a Path, impl Content)>,
+    paths_and_contents: impl IntoIterator<Item = (&'a Path, impl ContentWriter)>,
 ) -> Result<(), OutputError> {
-    let made = wanted
+    let made = paths_and_contents
         .into_iter()
         .map(|(path, content)| write_temporary_file(path, &content));
     let made: Result<Vec<_>, _> = made.filter_map(Result::transpose).collect();
@@ -91,7 +91,7 @@ pub(super) fn write_files<'a>(
     for PendingFile { path, file, place } in made? {
         file.persist(&place).map_err(|error| OutputError::File {
             path: path.to_owned(),
-            source: without_temporary_path(error.error),
+            source: strip_temporary_path_from_error(error.error),
         })?;
     }
     Ok(())
@@ -105,7 +105,7 @@ fn lock_temporary_paths() -> MutexGuard<'static, Vec<PathBuf>> {
 
 /// Removes the temporary files before the program is ended from another thread. No new file can be created until the
 /// returned guard is dropped.
-pub(super) fn remove_temporary_files() -> impl Sized {
+pub(super) fn remove_temporary_files_and_block_new() -> impl Sized {
     let unfinished = lock_temporary_paths();
     for path in &*unfinished {
         let _ = std::fs::remove_file(path);
@@ -123,7 +123,7 @@ pub(super) fn remove_temporary_files_on_signal() {
         if let Ok(mut signals) = signal_hook::iterator::Signals::new(interrupt.into_iter().chain([SIGTERM])) {
             std::thread::spawn(move || {
                 if let Some(signal) = signals.forever().next() {
-                    let _no_more_files = remove_temporary_files();
+                    let _no_more_files = remove_temporary_files_and_block_new();
                     // If the default handler cannot be emulated, this call aborts the process, so its error can be
                     // ignored.
                     let _ = signal_hook::low_level::emulate_default_handler(signal);
@@ -135,13 +135,13 @@ pub(super) fn remove_temporary_files_on_signal() {
 
 /// A handle that identifies the regular file at a path, under any of its names. `None` for a device or a pipe, because
 /// writing to one overwrites nothing.
-pub(super) fn regular_file_handle(path: &Path) -> Option<Handle> {
+pub(super) fn identity_of_regular_file(path: &Path) -> Option<Handle> {
     path.is_file().then(|| Handle::from_path(path).ok())?
 }
 
 /// Whether two paths name the same file, which may not exist yet.
 pub(super) fn is_same_file(one: &Path, other: &Path) -> bool {
-    if let Some((one, other)) = regular_file_handle(one).zip(regular_file_handle(other)) {
+    if let Some((one, other)) = identity_of_regular_file(one).zip(identity_of_regular_file(other)) {
         return one == other;
     }
     let whole = |path: &Path| {
@@ -170,11 +170,11 @@ struct PendingFile<'a> {
 /// content is written directly to it, and the result is `None`.
 fn write_temporary_file<'a>(
     path: &'a Path,
-    content: &impl Content,
+    content: &impl ContentWriter,
 ) -> Result<Option<PendingFile<'a>>, OutputError> {
     let failed = |source| OutputError::File {
         path: path.to_owned(),
-        source: without_temporary_path(source),
+        source: strip_temporary_path_from_error(source),
     };
     // A symbolic link stays: the file that it points to is replaced.
     let place = follow_symlinks(path);
@@ -251,7 +251,7 @@ fn parent_directory(path: &Path) -> &Path {
 }
 
 /// The error without the name of the temporary file, which the user did not type.
-fn without_temporary_path(error: io::Error) -> io::Error {
+fn strip_temporary_path_from_error(error: io::Error) -> io::Error {
     match (error.raw_os_error(), error.kind()) {
         (None, kind) if kind != io::ErrorKind::Other => kind.into(),
         _ => error,
@@ -275,7 +275,7 @@ mod tests {
         let count = || std::fs::read_dir(directory.path()).unwrap().count();
         let ended = |_: &mut dyn Write| {
             assert_eq!(count(), 1);
-            drop(remove_temporary_files());
+            drop(remove_temporary_files_and_block_new());
             assert_eq!(count(), 0);
             Ok(())
         };

@@ -4,7 +4,7 @@ use std::str::FromStr;
 
 use regex_lite::Regex;
 
-/// A pattern as it was typed, and its regular expression.
+/// A pattern of `--contexts` (a name, a glob or `/REGEX/`) as it was typed, and its regular expression.
 #[derive(Clone, Debug)]
 pub(super) struct Pattern {
     pub(super) typed: String,
@@ -12,7 +12,7 @@ pub(super) struct Pattern {
     regex: Regex,
 }
 
-/// Why a pattern cannot be used.
+/// Why a value of `--contexts` is not a valid pattern.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum PatternError {
     #[error("the pattern is empty: give the name of a context, a glob such as prod-*, or /REGEX/")]
@@ -59,9 +59,9 @@ fn glob_to_regex(glob: &str) -> String {
     expression + "$"
 }
 
-/// The names that the patterns select: those that a pattern matches, or all where every pattern excludes, minus the
-/// excluded ones. A pattern that matches nothing is an error.
-pub(super) fn select_names<'a>(
+/// The names that match an including pattern (all names if there is none) and no excluding `^` pattern. The error is the
+/// first including pattern that matches nothing.
+pub(super) fn select_names_or_unmatched_pattern<'a>(
     patterns: &'a [Pattern],
     names: &[&'a str],
 ) -> Result<Vec<&'a str>, &'a Pattern> {
@@ -93,7 +93,9 @@ mod tests {
 
     fn selected_by(typed: &[&str]) -> Vec<&'static str> {
         let patterns: Vec<Pattern> = typed.iter().map(|typed| typed.parse().unwrap()).collect();
-        let chosen = select_names(&patterns, &NAMES).unwrap().into_iter();
+        let chosen = select_names_or_unmatched_pattern(&patterns, &NAMES)
+            .unwrap()
+            .into_iter();
         chosen
             .map(|name| *NAMES.iter().find(|known| **known == name).unwrap())
             .collect()
@@ -123,7 +125,12 @@ mod tests {
     #[test]
     fn a_pattern_that_chooses_nothing_is_named() {
         let patterns: Vec<Pattern> = ["dev", "prd-*"].map(|typed| typed.parse().unwrap()).into();
-        assert_eq!(select_names(&patterns, &NAMES).unwrap_err().typed, "prd-*");
+        assert_eq!(
+            select_names_or_unmatched_pattern(&patterns, &NAMES)
+                .unwrap_err()
+                .typed,
+            "prd-*"
+        );
         assert!("".parse::<Pattern>().is_err());
         assert!("^".parse::<Pattern>().is_err());
         assert!("/(/".parse::<Pattern>().is_err());

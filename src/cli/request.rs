@@ -6,22 +6,22 @@ use std::path::Path;
 
 use clap::ArgMatches;
 
-use super::definition::{is_accepted_by_every_command, typed_flags_in_groups};
+use super::definition::{given_flags_under_help_headings, is_accepted_by_every_command};
 use super::demo;
 use super::flags::{Command, CommandLine, TargetFlags, group};
-use super::inputs::{self, Inputs, is_dash};
+use super::inputs::{self, InputFiles, is_dash};
 use super::message::{self, Failure};
 use super::terminal::{self, Terminal};
 use super::usage::usage_error;
-use super::values::{FileFormat, NodeStep};
-use crate::collect::cap::Cap;
+use super::values::{NodeStep, OutputFile};
+use crate::collect::cap::ObjectCountCap;
 #[cfg(feature = "live")]
-use crate::collect::connect::{ConnectOptions, Shared};
+use crate::collect::connect::{ConnectOptions, SharedRunState};
 use crate::collect::dump::Input;
 use crate::collect::small_file;
 use crate::inventory::selector::{NodeSelector, Selector};
 use crate::inventory::version::Minor;
-use crate::judge::{Options, Origin, Reading, Scope, today};
+use crate::judge::{Options, ReadScope, SnapshotOrigin, SnapshotRequest, today};
 use crate::plan::PlanOptions;
 use crate::policy::platforms::PolicyChoice;
 use crate::policy::question::{FailOn, Question, Target};
@@ -36,35 +36,35 @@ const KUBE_SYSTEM: &str = "kube-system";
 
 /// How to show the report.
 #[derive(Clone, Debug)]
-pub(super) struct Showing {
+pub(super) struct OutputSettings {
     pub(super) format: Format,
     pub(super) style: Style,
     /// The files of `--output-file`, which are written in addition to standard output.
-    pub(super) files: Vec<FileFormat>,
+    pub(super) files: Vec<OutputFile>,
     /// The files that the run reads, which no output file may overwrite.
-    pub(super) inputs: Inputs,
+    pub(super) inputs: InputFiles,
 }
 
 /// Which cluster the flags select, and what to read from it.
-pub(super) fn reading_from_flags(
+pub(super) fn snapshot_request_from_flags(
     flags: &CommandLine,
     matches: &ArgMatches,
-    is_example: bool,
-) -> Result<Reading, Failure> {
-    Ok(Reading {
-        origin: origin_from_flags(flags, matches, is_example)?,
-        scope: scope_from_flags(flags),
+    is_demo: bool,
+) -> Result<SnapshotRequest, Failure> {
+    Ok(SnapshotRequest {
+        origin: cluster_source_from_flags(flags, matches, is_demo)?,
+        scope: read_scope_from_flags(flags),
     })
 }
 
-fn scope_from_flags(flags: &CommandLine) -> Scope {
+fn read_scope_from_flags(flags: &CommandLine) -> ReadScope {
     let excluded = flags.what_if.exclude.iter().flat_map(NodeSelector::label_keys);
     let assumed = flags.what_if.assume.iter().map(|assumption| &assumption.selector);
     let assumed = assumed.flat_map(NodeSelector::label_keys);
     let shown = flags.output.selector.iter().flat_map(Selector::label_keys);
     let labels: BTreeSet<_> = excluded.chain(assumed).chain(shown).map(str::to_owned).collect();
     let namespace = flags.reading.namespace.clone();
-    Scope {
+    ReadScope {
         hosted: namespace.filter(|name| !name.is_empty() && name != KUBE_SYSTEM),
         labels: labels.into_iter().collect(),
         server_version: flags.reading.server_version.clone(),
@@ -74,7 +74,7 @@ fn scope_from_flags(flags: &CommandLine) -> Scope {
             .reading
             .check_drains
             .unwrap_or_else(|| writes_runbook(flags)),
-        cap: Cap::for_mebibytes(flags.dumps.max_memory),
+        cap: ObjectCountCap::for_memory_in_mebibytes(flags.dumps.max_memory),
     }
 }
 
@@ -85,16 +85,20 @@ fn writes_runbook(flags: &CommandLine) -> bool {
         .any(|format| format == Format::Runbook)
 }
 
-fn origin_from_flags(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result<Origin, Failure> {
+fn cluster_source_from_flags(
+    flags: &CommandLine,
+    matches: &ArgMatches,
+    is_demo: bool,
+) -> Result<SnapshotOrigin, Failure> {
     let inputs = &flags.dumps.filename;
-    let connection = typed_flags_in_groups(matches, &[group::CONNECTION])
+    let connection = given_flags_under_help_headings(matches, &[group::CONNECTION])
         .into_iter()
         .find(|flag| !is_accepted_by_every_command(flag));
-    if is_example {
-        return Ok(Origin::Example(demo::example_cluster_dump()));
+    if is_demo {
+        return Ok(SnapshotOrigin::Example(demo::example_cluster_dump()));
     }
     if inputs.is_empty() {
-        return Ok(live_origin(flags));
+        return Ok(live_cluster_origin_from_flags(flags));
     }
     if let Some(flag) = connection {
         return Err(usage_error(format!(
@@ -111,18 +115,18 @@ fn origin_from_flags(flags: &CommandLine, matches: &ArgMatches, is_example: bool
     for dump in &dumps {
         // A pattern without a match gets a warning, because Windows would only report an invalid file name.
         if let Input::Path(path) = dump
-            && inputs::is_pattern(path)
+            && inputs::is_unexpanded_glob(path)
         {
             message::warn(&format!("no file matches {}", path.display()));
         }
     }
-    Ok(Origin::Files(dumps))
+    Ok(SnapshotOrigin::Files(dumps))
 }
 
 #[cfg(feature = "live")]
-fn live_origin(flags: &CommandLine) -> Origin {
+fn live_cluster_origin_from_flags(flags: &CommandLine) -> SnapshotOrigin {
     let typed = &flags.connection;
-    Origin::Live {
+    SnapshotOrigin::Live {
         connect: Box::new(ConnectOptions {
             kubeconfig: typed.kubeconfig.clone(),
             context: typed.context.clone(),
@@ -143,15 +147,15 @@ fn live_origin(flags: &CommandLine) -> Origin {
             disable_compression: typed.disable_compression,
             verbosity: typed.verbosity,
             stdin_taken: flags.target.rollout_file.as_deref().is_some_and(is_dash),
-            shared: Shared::default(),
+            shared: SharedRunState::default(),
         }),
         chunk_size: typed.chunk_size,
     }
 }
 
 #[cfg(not(feature = "live"))]
-fn live_origin(_flags: &CommandLine) -> Origin {
-    Origin::Live
+fn live_cluster_origin_from_flags(_flags: &CommandLine) -> SnapshotOrigin {
+    SnapshotOrigin::Live
 }
 
 /// Rejects flags that have no meaning for a rollback.
@@ -232,9 +236,10 @@ fn reject_preflight_conflicts(flags: &CommandLine) -> Result<(), Failure> {
     Err(usage_error(format!("--preflight cannot be used with {other}")))
 }
 
-/// Warns of a flag that shapes a plan where there is no target. `running` is the control plane's minor, if it is known.
-pub(super) fn warn_without_target(flags: &TargetFlags, running: Option<Minor>) {
-    let running = running.map_or_else(|| "1.NN".to_owned(), |minor| minor.to_string());
+/// Warns if a flag that only affects the plan, such as `--lockstep`, is given without a target. The warning may suggest
+/// `control_plane_minor` as the target.
+pub(super) fn warn_of_plan_flags_without_target(flags: &TargetFlags, control_plane_minor: Option<Minor>) {
+    let running = control_plane_minor.map_or_else(|| "1.NN".to_owned(), |minor| minor.to_string());
     let typed = [
         (
             "--finish-nodes",
@@ -260,13 +265,13 @@ pub(super) fn options_from_flags(flags: &CommandLine) -> Result<Options, Failure
     reject_rollback_conflicts(&flags.target)?;
     reject_lockstep_conflicts(&flags.target)?;
     reject_verify_conflicts(flags)?;
-    let rollout = read_rollout_names(flags)?;
+    let rollout = read_rollout_node_and_pool_names(flags)?;
     let policy = match &flags.target.policy_file {
         Some(file) => PolicyChoice::File(read_policy_file(file)?),
         None => flags.target.policy.clone(),
     };
     Ok(Options {
-        typed_flags: flags_to_repeat_in_commands(flags, rollout.as_deref()),
+        typed_flags: flags_to_repeat_in_printed_commands(flags, rollout.as_deref()),
         question: Question {
             target: flags.target.target.clone(),
             fail_on: flags.gate.fail_on,
@@ -288,20 +293,23 @@ pub(super) fn options_from_flags(flags: &CommandLine) -> Result<Options, Failure
             rollout,
             ..PlanOptions::default()
         },
-        scope: scope_from_flags(flags),
+        scope: read_scope_from_flags(flags),
         allow_reached: flags.gate.allow_reached || flags.gate.verify || flags.gate.preflight,
         fail_on_risk: flags.gate.fail_on_risk || flags.gate.verify,
         verify: flags.gate.verify,
         fail_on_skip: flags.gate.fail_on_skip || flags.gate.preflight,
         preflight: flags.gate.preflight,
         check_drains: flags.reading.check_drains == Some(true),
-        is_one_of_many: flags.fleet.is_asked_for(),
+        is_one_of_many: flags.fleet.selects_many_clusters(),
     })
 }
 
-/// The flags that printed commands must repeat, for [`Options::typed_flags`]. A rollout list that came from a pipe cannot
-/// be read again, so its names are written out.
-fn flags_to_repeat_in_commands(flags: &CommandLine, rollout_names: Option<&[String]>) -> RunFlags {
+/// The flags of this run that the `kubectl skew` commands printed in a report must repeat, for [`Options::typed_flags`].
+/// A `--rollout-file` that is a pipe cannot be read again, so its names are written out as `--rollout`.
+fn flags_to_repeat_in_printed_commands(
+    flags: &CommandLine,
+    nodes_and_pools_to_upgrade: Option<&[String]>,
+) -> RunFlags {
     let target = &flags.target;
     let is_pipe = |file: &Path| is_dash(file) || small_file::is_pipe(file);
     let rollout_file = target.rollout_file.as_ref().filter(|file| !is_pipe(file));
@@ -312,7 +320,7 @@ fn flags_to_repeat_in_commands(flags: &CommandLine, rollout_names: Option<&[Stri
     for (flag, file) in files {
         typed.add_file(flag, file, is_pipe(file));
     }
-    let names = rollout_names
+    let names = nodes_and_pools_to_upgrade
         .filter(|_| rollout_file.is_none())
         .unwrap_or(&target.rollout);
     typed.add(Flag::Rollout, names.iter().map(|name| name.trim()));
@@ -329,22 +337,22 @@ fn flags_to_repeat_in_commands(flags: &CommandLine, rollout_names: Option<&[Stri
 fn read_policy_file(file: &Path) -> Result<Policy, Failure> {
     let name = file.display().to_string();
     let text = read_file_or_stdin(file).map_err(|error| {
-        Failure::new(format!("cannot read --policy-file {name}")).because(error.to_string())
+        Failure::new(format!("cannot read --policy-file {name}")).with_cause(error.to_string())
     })?;
     let policy = policy_file::from_text(&name, &text).map_err(|error| Failure::from_error(&error))?;
-    for warning in policy_file::warnings(&policy) {
+    for warning in policy_file::warnings_about_impossible_limits(&policy) {
         message::warn(&warning);
     }
     Ok(policy)
 }
 
-/// The waivers of `--accept`, and the day on which they are checked.
+/// Reads the waiver files of `--accept`. The result includes today's date, against which their expiry is checked.
 fn read_waivers(flags: &CommandLine) -> Result<Waivers, Failure> {
     let mut list = Vec::new();
     for file in &flags.gate.accept {
         let name = file.display().to_string();
         let text = read_file_or_stdin(file).map_err(|error| {
-            Failure::new(format!("cannot read --accept {name}")).because(error.to_string())
+            Failure::new(format!("cannot read --accept {name}")).with_cause(error.to_string())
         })?;
         let read = waiver_file::from_text(&name, &text);
         list.extend(read.map_err(|error| {
@@ -354,8 +362,8 @@ fn read_waivers(flags: &CommandLine) -> Result<Waivers, Failure> {
     Ok(Waivers { list, today: today() })
 }
 
-/// The names in `--rollout` and `--rollout-file`; `None` if neither flag was given.
-fn read_rollout_names(flags: &CommandLine) -> Result<Option<Vec<String>>, Failure> {
+/// The nodes and pools to upgrade, from `--rollout` and `--rollout-file`; `None` if neither flag was given.
+fn read_rollout_node_and_pool_names(flags: &CommandLine) -> Result<Option<Vec<String>>, Failure> {
     let typed = &flags.target.rollout;
     let file = flags.target.rollout_file.as_deref();
     if typed.is_empty() && file.is_none() {
@@ -365,9 +373,11 @@ fn read_rollout_names(flags: &CommandLine) -> Result<Option<Vec<String>>, Failur
     if let Some(file) = file {
         let name = file.display().to_string();
         let text = read_file_or_stdin(file).map_err(|error| {
-            Failure::new(format!("cannot read --rollout-file {name}")).because(error.to_string())
+            Failure::new(format!("cannot read --rollout-file {name}")).with_cause(error.to_string())
         })?;
-        names.extend(rollout_file::from_text(&name, &text).map_err(|error| Failure::from_error(&error))?);
+        names.extend(
+            rollout_file::parse_node_names(&name, &text).map_err(|error| Failure::from_error(&error))?,
+        );
     }
     names.retain(|name| !name.is_empty());
     names.sort();
@@ -382,19 +392,19 @@ fn read_rollout_names(flags: &CommandLine) -> Result<Option<Vec<String>>, Failur
 
 fn read_file_or_stdin(file: &Path) -> std::io::Result<String> {
     if is_dash(file) {
-        small_file::text_of(std::io::stdin())
+        small_file::read_text_from_reader(std::io::stdin())
     } else {
         small_file::read_text(file)
     }
 }
 
 /// The format, the style and the output files of the report, from the flags and the terminal.
-pub(super) fn showing_from_flags(flags: &CommandLine) -> Showing {
-    let (inputs, flags) = (Inputs::from_flags(flags), &flags.output);
+pub(super) fn output_settings_from_flags(flags: &CommandLine) -> OutputSettings {
+    let (inputs, flags) = (InputFiles::from_flags(flags), &flags.output);
     let terminal = Terminal::of_stdout();
-    let color = terminal::is_colored(flags.color, terminal.shows_color, |name| std::env::var_os(name));
+    let color = terminal::should_use_color(flags.color, terminal.shows_color, |name| std::env::var_os(name));
     let fold = flags.fold.or_else(|| flags.no_fold.map(|no_fold| !no_fold));
-    Showing {
+    OutputSettings {
         format: flags.output,
         style: Style {
             width: terminal.width,
@@ -416,15 +426,16 @@ pub(super) fn showing_from_flags(flags: &CommandLine) -> Showing {
     }
 }
 
-impl Showing {
-    /// Rejects files that would replace an input or each other.
-    pub(super) fn reject_overwriting_output_files(&self) -> Result<(), Failure> {
+impl OutputSettings {
+    /// Rejects `--output-file` paths that would overwrite an input file or each other.
+    pub(super) fn reject_colliding_output_files(&self) -> Result<(), Failure> {
         self.inputs
-            .reject_overwrites(self.files.iter().map(|file| file.path.as_path()))
+            .reject_colliding_output_paths(self.files.iter().map(|file| file.path.as_path()))
     }
 
-    /// The style of a report that is written to a file: complete and without colour, unless the flags say otherwise.
-    pub(super) fn file_style(&self) -> Style {
+    /// The style of a report that is written to a file: as on standard output, but without colour, `--quiet` or the
+    /// limits of the terminal's size, and always in UTF-8.
+    pub(super) fn style_for_output_files(&self) -> Style {
         Style {
             width: None,
             height: None,

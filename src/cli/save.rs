@@ -7,14 +7,14 @@ use std::path::Path;
 use clap::ArgMatches;
 
 use super::flags::CommandLine;
-use super::inputs::{Inputs, is_dash};
+use super::inputs::{InputFiles, is_dash};
 use super::message::{self, Failure};
 use super::{output, request, sources};
-use crate::ci_commands::{CommandFree, Escapes};
+use crate::ci_commands::{CiCommandEscapes, CiCommandEscapingWriter};
 use crate::collect::save;
-use crate::collect::save::is_written_by_save;
-use crate::inventory::component_pod::is_kept_only_for_risk_checks;
-use crate::inventory::daemon_set::reported_gaps;
+use crate::collect::save::is_output_of_save_command;
+use crate::inventory::component_pod::is_autoscaler_or_etcd_pod;
+use crate::inventory::daemon_set::read_gaps_that_affect_report;
 use crate::inventory::gap::GapReason;
 use crate::render::{escape, sentences};
 
@@ -31,13 +31,13 @@ pub(super) struct SaveOptions<'a> {
 pub(super) fn save_cluster_dump(
     flags: &CommandLine,
     matches: &ArgMatches,
-    wanted: &SaveOptions<'_>,
+    save_options: &SaveOptions<'_>,
 ) -> Result<u8, Failure> {
-    let SaveOptions { file, force, redact } = *wanted;
-    let mut reading = request::reading_from_flags(flags, matches, false)?;
+    let SaveOptions { file, force, redact } = *save_options;
+    let mut reading = request::snapshot_request_from_flags(flags, matches, false)?;
     let is_stdout = is_dash(file);
-    Inputs::from_flags(flags).reject_overwrites((!is_stdout).then_some(file))?;
-    let is_foreign = || file.is_file() && !File::open(file).is_ok_and(is_written_by_save);
+    InputFiles::from_flags(flags).reject_colliding_output_paths((!is_stdout).then_some(file))?;
+    let is_foreign = || file.is_file() && !File::open(file).is_ok_and(is_output_of_save_command);
     if !force && !is_stdout && is_foreign() {
         return Err(Failure::new(format!(
             "{} exists already and is not a saved dump",
@@ -45,7 +45,7 @@ pub(super) fn save_cluster_dump(
         ))
         .hint("give --force to replace it, or another name"));
     }
-    super::memory::replace_object_cap_with_memory_limit(&mut reading);
+    super::memory::limit_memory_instead_of_object_count(&mut reading);
     output::remove_temporary_files_on_signal();
     let (observed, masker, captured_at) = match sources::read_cluster(&reading) {
         Ok(snapshot) => {
@@ -53,15 +53,15 @@ pub(super) fn save_cluster_dump(
             let captured_at = snapshot.source.captured_at.and_then(|time| time.parse().ok());
             (snapshot.observed, snapshot.masker, captured_at)
         }
-        Err(unread) => return sources::exit_code_or_failure(unread),
+        Err(unread) => return sources::interrupt_exit_code_or_read_failure(unread),
     };
-    for gap in reported_gaps(&observed) {
+    for gap in read_gaps_that_affect_report(&observed) {
         let reason = sentences::gap_reason(&GapReason::Read(gap));
         message::warn(&format!("the snapshot is incomplete: {reason}"));
     }
     let content = |out: &mut dyn Write| {
-        let mut masked = masker.masking_writer(out);
-        let mut lines = CommandFree::new(&mut masked, Escapes::JSON);
+        let mut masked = masker.report_masking_writer(out);
+        let mut lines = CiCommandEscapingWriter::new(&mut masked, CiCommandEscapes::JSON);
         // JSON escapes keep the values unchanged, and let a terminal show them safely.
         let mut escaped = escape::escaping_writer(escape::json, &mut lines);
         save::save(&observed, captured_at, redact, &mut escaped)?;
@@ -74,19 +74,19 @@ pub(super) fn save_cluster_dump(
         return Ok(0);
     }
     output::write_files([(file, content)])?;
-    let nodes = sentences::count(observed.nodes.items().len(), "node");
+    let nodes = sentences::count_with_noun(observed.nodes.items().len(), "node");
     let pods = observed
         .pods
         .items()
         .iter()
-        .filter(|pod| !is_kept_only_for_risk_checks(pod));
-    let pods = sentences::count(pods.count(), "component pod");
+        .filter(|pod| !is_autoscaler_or_etcd_pod(pod));
+    let pods = sentences::count_with_noun(pods.count(), "component pod");
     let share = if redact {
         "names are replaced by stand-ins, so it is safe to share"
     } else {
         "it contains the names of the cluster: use --redact for a file to share"
     };
-    message::print_note(
+    message::print_note_to_stderr(
         &format!("wrote {} ({nodes}, {pods}); {share}", file.display()),
         true,
     );

@@ -7,15 +7,15 @@ use std::sync::Arc;
 use clap::parser::ValueSource;
 use clap::{ArgAction, ArgMatches, FromArgMatches as _};
 
-use super::definition::{command, typed_flags_in_groups};
+use super::definition::{command_line_definition, given_flags_under_help_headings};
 use super::flags::{CommandLine, group};
 use super::message::{self, Failure};
 use super::server_flags::{ServeAction, ServeFlags};
 use super::{output, request, usage};
-use crate::judge::Origin;
+use crate::judge::SnapshotOrigin;
 use crate::render::Style;
-use crate::serve::openapi::{self, Parameter};
-use crate::serve::question::{Program, Question};
+use crate::serve::openapi::{self, QueryFlag};
+use crate::serve::question::{CliCallbacks, ReportRequest};
 
 /// Starts the server and runs it until it is stopped.
 pub(super) fn run_http_server(
@@ -26,11 +26,16 @@ pub(super) fn run_http_server(
 ) -> Result<u8, Failure> {
     if let Some(ServeAction::Openapi) = serve_flags.action {
         return output::print_and_succeed(
-            openapi::document(&query_flags().map(openapi_parameter).collect::<Vec<_>>()).as_bytes(),
+            openapi::openapi_document_yaml(
+                &flags_allowed_as_query_parameters()
+                    .map(openapi_parameter)
+                    .collect::<Vec<_>>(),
+            )
+            .as_bytes(),
         );
     }
     let options = serve_flags.to_serve_options();
-    let mut naming = typed_flags_in_groups(matches, &[group::CONNECTION]).into_iter();
+    let mut naming = given_flags_under_help_headings(matches, &[group::CONNECTION]).into_iter();
     if !options.contexts.is_empty()
         && let Some(flag) = naming.find(|flag| flag == "--cluster" || flag == "--server")
     {
@@ -39,7 +44,7 @@ pub(super) fn run_http_server(
         );
         return Err(usage::usage_error(what).hint("choose the server's own cluster with --context NAME"));
     }
-    crate::serve::serve(build_query_parser(flags, matches, arguments)?, options).map_err(|error| {
+    crate::serve::serve(build_server_callbacks(flags, matches, arguments)?, options).map_err(|error| {
         let failure = Failure::from_error(&error);
         match error.hint() {
             Some(hint) => failure.hint(hint),
@@ -49,19 +54,24 @@ pub(super) fn run_http_server(
     Ok(0)
 }
 
-/// The flags that a request may set. None of them names a file, a server or a terminal of the machine that serves it.
-const QUERY: &str = "target rollback policy rollout node-step finish-nodes lockstep whole-pools keep-rollback \
+/// The flags that an HTTP request may set as query parameters. None of them names a file, a server or a terminal of the
+/// machine that serves it.
+const FLAGS_ALLOWED_IN_QUERY: &str = "target rollback policy rollout node-step finish-nodes lockstep whole-pools keep-rollback \
     fail-on allow-incomplete allow-reached output selector only sort-by group-by view details fold no-fold no-headers quiet \
     assume exclude namespace pool-label kubectl-version server-version fail-on-risk fail-on-skip check-drains";
 
-fn query_flags() -> impl Iterator<Item = &'static clap::Arg> {
-    let flags = command().get_arguments();
-    flags.filter(|flag| QUERY.split(' ').any(|name| flag.get_long() == Some(name)))
+fn flags_allowed_as_query_parameters() -> impl Iterator<Item = &'static clap::Arg> {
+    let flags = command_line_definition().get_arguments();
+    flags.filter(|flag| {
+        FLAGS_ALLOWED_IN_QUERY
+            .split(' ')
+            .any(|name| flag.get_long() == Some(name))
+    })
 }
 
-fn openapi_parameter(flag: &clap::Arg) -> Parameter {
+fn openapi_parameter(flag: &clap::Arg) -> QueryFlag {
     let values = flag.get_possible_values();
-    Parameter {
+    QueryFlag {
         name: flag.get_long().unwrap_or_default().to_owned(),
         description: flag.get_help().map_or_default(ToString::to_string),
         values: values.iter().map(|value| value.get_name().to_owned()).collect(),
@@ -69,12 +79,13 @@ fn openapi_parameter(flag: &clap::Arg) -> Parameter {
     }
 }
 
-/// The parser of queries for a server or an agent. Rejects flags with which no request could be answered.
-pub(super) fn build_query_parser(
+/// Builds the function that turns the query of a request into the options of a check, for `serve` and `agent`. Rejects
+/// startup flags with which no request could be answered.
+pub(super) fn build_server_callbacks(
     flags: &CommandLine,
     matches: &ArgMatches,
-    words: &[OsString],
-) -> Result<Program, Failure> {
+    startup_arguments: &[OsString],
+) -> Result<CliCallbacks, Failure> {
     let local = [
         ("--best-effort", flags.gate.best_effort),
         ("--preflight", flags.gate.preflight),
@@ -90,37 +101,43 @@ pub(super) fn build_query_parser(
             "{flag} is for a single run and cannot be used with a server"
         )));
     }
-    let (started_with, kept_context) = (words.to_vec(), Some(Arc::default()));
-    if let Origin::Live { mut connect, .. } = request::reading_from_flags(flags, matches, false)?.origin {
+    let (started_with, kept_context) = (startup_arguments.to_vec(), Some(Arc::default()));
+    if let SnapshotOrigin::Live { mut connect, .. } =
+        request::snapshot_request_from_flags(flags, matches, false)?.origin
+    {
         connect.shared.kept_context.clone_from(&kept_context);
         // A server without a cluster still checks dumps, so only a request for the cluster gets this error.
-        let _ = connect.check_cluster_selection();
+        let _ = connect.check_that_a_cluster_is_selected();
     }
     request::options_from_flags(flags)?;
-    Ok(Program {
+    Ok(CliCallbacks {
         parse: Box::new(move |query, context| {
-            let mut question =
-                parse_request_arguments(command_line_for_query(&started_with, query, context)?)?;
-            if let Origin::Live { connect, .. } = &mut question.reading.origin {
+            let mut question = parse_command_line_of_http_request(command_line_for_http_query(
+                &started_with,
+                query,
+                context,
+            )?)?;
+            if let SnapshotOrigin::Live { connect, .. } = &mut question.reading.origin {
                 connect.shared.kept_context.clone_from(&kept_context);
             }
             Ok(question)
         }),
-        log: |line| message::print_note(line, true),
+        log: |line| message::print_note_to_stderr(line, true),
     })
 }
 
 /// The command line for a request: the arguments that the server was started with, then the query's parameters as flags.
-fn command_line_for_query(
-    started_with: &[OsString],
+fn command_line_for_http_query(
+    startup_arguments: &[OsString],
     query: &[(String, String)],
-    context: Option<&str>,
+    kubeconfig_context: Option<&str>,
 ) -> Result<Vec<OsString>, Failure> {
     let mut words = vec![OsString::from("kubectl skew")];
-    words.extend_from_slice(started_with);
-    words.extend(context.map(|name| OsString::from(format!("--context={name}"))));
+    words.extend_from_slice(startup_arguments);
+    words.extend(kubeconfig_context.map(|name| OsString::from(format!("--context={name}"))));
     for (name, value) in query {
-        let Some(flag) = query_flags().find(|flag| flag.get_long() == Some(name)) else {
+        let Some(flag) = flags_allowed_as_query_parameters().find(|flag| flag.get_long() == Some(name))
+        else {
             return Err(
                 Failure::new(format!("unknown query parameter \"{}\"", name.escape_debug()))
                     .hint("the names are those of the flags: target, fail-on, allow-incomplete, output …"),
@@ -138,18 +155,21 @@ fn command_line_for_query(
 
 /// Parses the command line of one request. The policy file and the waivers are read for each request, so that a change to
 /// them needs no restart.
-fn parse_request_arguments(words: Vec<OsString>) -> Result<Question, Failure> {
-    let mistake = |error: clap::Error| usage::failure_from_clap_error(&error, command());
-    let matches = command().clone().try_get_matches_from(words).map_err(mistake)?;
+fn parse_command_line_of_http_request(words: Vec<OsString>) -> Result<ReportRequest, Failure> {
+    let mistake = |error: clap::Error| usage::failure_from_clap_error(&error, command_line_definition());
+    let matches = command_line_definition()
+        .clone()
+        .try_get_matches_from(words)
+        .map_err(mistake)?;
     let flags = CommandLine::from_arg_matches(&matches).map_err(mistake)?;
-    let showing = request::showing_from_flags(&flags);
+    let showing = request::output_settings_from_flags(&flags);
     let is_format_asked = matches.value_source("output") == Some(ValueSource::CommandLine);
-    Ok(Question {
-        reading: request::reading_from_flags(&flags, &matches, false)?,
+    Ok(ReportRequest {
+        reading: request::snapshot_request_from_flags(&flags, &matches, false)?,
         options: request::options_from_flags(&flags)?,
         style: Style {
             quiet: showing.style.quiet,
-            ..showing.file_style()
+            ..showing.style_for_output_files()
         },
         format: is_format_asked.then_some(showing.format),
     })

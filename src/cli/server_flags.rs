@@ -7,7 +7,7 @@ use std::time::Duration;
 use clap::{ArgAction, Args, Subcommand};
 
 use crate::serve::{ServeOptions, TlsFiles};
-use crate::typed_words::duration;
+use crate::typed_words::parse_duration_up_to_a_year;
 
 #[derive(Args, Debug)]
 pub(super) struct ServeFlags {
@@ -33,7 +33,7 @@ pub(super) struct ServeFlags {
     #[arg(long, value_name = "NAME", action = ArgAction::Append)]
     allow_context: Vec<String>,
     /// The maximum age of cluster data; ?maxAge= overrides it
-    #[arg(long, value_name = "DURATION", default_value = "30s", value_parser = duration)]
+    #[arg(long, value_name = "DURATION", default_value = "30s", value_parser = parse_duration_up_to_a_year)]
     max_age: Duration,
     /// The largest posted dump, before unpacking
     #[arg(long, value_name = "MIB", default_value_t = 64, value_parser = clap::value_parser!(u32).range(1..=65536))]
@@ -42,13 +42,13 @@ pub(super) struct ServeFlags {
     #[arg(long, value_name = "N", default_value_t = 2, value_parser = clap::value_parser!(u16).range(1..=256))]
     max_judgements: u16,
     /// How long a dump may take to arrive
-    #[arg(long, value_name = "DURATION", default_value = "60s", value_parser = duration)]
+    #[arg(long, value_name = "DURATION", default_value = "60s", value_parser = parse_duration_up_to_a_year)]
     body_timeout: Duration,
     /// The time limit for making an answer, and again for sending it
-    #[arg(long, value_name = "DURATION", default_value = "60s", value_parser = duration)]
+    #[arg(long, value_name = "DURATION", default_value = "60s", value_parser = parse_duration_up_to_a_year)]
     answer_timeout: Duration,
     /// How long requests may continue after SIGTERM
-    #[arg(long, value_name = "DURATION", default_value = "25s", value_parser = duration)]
+    #[arg(long, value_name = "DURATION", default_value = "25s", value_parser = parse_duration_up_to_a_year)]
     drain_timeout: Duration,
     #[command(subcommand)]
     pub(super) action: Option<ServeAction>,
@@ -86,7 +86,7 @@ pub(super) struct AgentFlags {
     #[arg(long, value_name = "NAME", default_value = "cluster")]
     pub(super) name: String,
     /// The time between two checks; it varies by up to a tenth
-    #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = duration)]
+    #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = parse_duration_up_to_a_year)]
     pub(super) interval: Duration,
     /// Where /healthz, /readyz and /metrics are answered
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:8081")]

@@ -1,7 +1,7 @@
 //! Reads the cluster for a command: prints the warnings on standard error, and ends the program after Ctrl-C.
 
 use super::message::{self, Failure};
-use crate::judge::{Reading, Snapshot, Unread};
+use crate::judge::{Snapshot, SnapshotFailure, SnapshotRequest};
 use crate::render::sentences;
 use crate::risks;
 
@@ -9,10 +9,10 @@ use crate::risks;
 pub(super) const INTERRUPTED: u8 = 130;
 
 /// Reads the cluster, live or from files.
-pub(super) fn read_cluster(reading: &Reading) -> Result<Snapshot, Unread> {
+pub(super) fn read_cluster(request: &SnapshotRequest) -> Result<Snapshot, SnapshotFailure> {
     #[cfg(feature = "live")]
     exit_on_interrupt();
-    reading.read().inspect(print_snapshot_warnings)
+    request.read().inspect(print_snapshot_warnings)
 }
 
 pub(super) fn print_snapshot_warnings(snapshot: &Snapshot) {
@@ -21,24 +21,26 @@ pub(super) fn print_snapshot_warnings(snapshot: &Snapshot) {
     }
 }
 
-/// Warns if `--check-drains` was typed, and the drains could not be checked completely. `cluster_prefix` names one of many
-/// clusters.
+/// Warns if `--check-drains` was given, and the check for PodDisruptionBudgets that block drains was incomplete.
+/// `cluster_name_prefix` begins the warning; it is empty unless many clusters are checked.
 pub(super) fn warn_of_unchecked_drains(
     snapshot: &Snapshot,
     has_check_drains_flag: bool,
-    cluster_prefix: &str,
+    cluster_name_prefix: &str,
 ) {
-    for unchecked in risks::unchecked_drains(&snapshot.observed.extras).filter(|_| has_check_drains_flag) {
-        let reason = sentences::risk::unchecked(&unchecked);
-        message::warn(&snapshot.masker.mask(&format!("{cluster_prefix}{reason}")));
+    for unchecked in
+        risks::reasons_drain_check_is_incomplete(&snapshot.observed.extras).filter(|_| has_check_drains_flag)
+    {
+        let reason = sentences::risk::what_was_not_checked_and_why(&unchecked);
+        message::warn(&snapshot.masker.mask(&format!("{cluster_name_prefix}{reason}")));
     }
 }
 
 /// The result of a command whose cluster was not read: the failure, or the exit code for Ctrl-C.
-pub(super) fn exit_code_or_failure(unread: Unread) -> Result<u8, Failure> {
-    match unread {
-        Unread::Unreachable(failure) | Unread::Failed(failure) => Err(failure),
-        Unread::Interrupted => Ok(INTERRUPTED),
+pub(super) fn interrupt_exit_code_or_read_failure(read_error: SnapshotFailure) -> Result<u8, Failure> {
+    match read_error {
+        SnapshotFailure::Unreachable(failure) | SnapshotFailure::Failed(failure) => Err(failure),
+        SnapshotFailure::Interrupted => Ok(INTERRUPTED),
     }
 }
 
@@ -54,7 +56,7 @@ pub(super) fn exit_on_interrupt() {
             // The reads handle Ctrl-C too and restore the terminal; this ends a run that is doing something else.
             std::thread::sleep(std::time::Duration::from_millis(100));
             crate::collect::connect::kill_running_credential_plugins();
-            let _no_more_files = super::output::remove_temporary_files();
+            let _no_more_files = super::output::remove_temporary_files_and_block_new();
             #[expect(clippy::exit, reason = "the main thread may be in any stage")]
             std::process::exit(i32::from(INTERRUPTED));
         }

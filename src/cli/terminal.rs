@@ -35,7 +35,7 @@ impl Terminal {
             width: size.map(|(columns, _)| usize::from(columns.0)).filter(|n| *n > 0),
             height: size.map(|(_, rows)| usize::from(rows.0)).filter(|n| *n > 0),
             shows_color: is_terminal && enable_escape_codes(),
-            utf8: is_utf8(|name| std::env::var_os(name)),
+            utf8: is_locale_utf8(|name| std::env::var_os(name)),
         }
     }
 }
@@ -48,7 +48,7 @@ fn enable_escape_codes() -> bool {
 
 /// Whether to use colour: the flag decides, then `NO_COLOR` (if it is set at all, as in kubectl), then
 /// `CLICOLOR_FORCE`, then the terminal.
-pub(super) fn is_colored(
+pub(super) fn should_use_color(
     flag: Color,
     is_terminal: bool,
     read_env_var: impl Fn(&str) -> Option<OsString>,
@@ -70,7 +70,7 @@ pub(super) fn is_colored(
 
 /// Whether the locale is UTF-8. As POSIX defines it, the first of `LC_ALL`, `LC_CTYPE` and `LANG` that is set decides.
 /// Windows has no such variables and prints UTF-8.
-pub(super) fn is_utf8(read_env_var: impl Fn(&str) -> Option<OsString>) -> bool {
+pub(super) fn is_locale_utf8(read_env_var: impl Fn(&str) -> Option<OsString>) -> bool {
     let set = ["LC_ALL", "LC_CTYPE", "LANG"]
         .into_iter()
         .filter_map(read_env_var)
@@ -99,7 +99,8 @@ mod tests {
 
     #[test]
     fn colour_follows_flag_environment_and_terminal_in_that_order() {
-        let auto = |terminal, pairs: &[(&str, &str)]| is_colored(Color::Auto, terminal, environment(pairs));
+        let auto =
+            |terminal, pairs: &[(&str, &str)]| should_use_color(Color::Auto, terminal, environment(pairs));
         assert!(auto(true, &[]));
         assert!(auto(true, &[("TERM", "xterm")]));
         assert!(!auto(false, &[]));
@@ -108,12 +109,12 @@ mod tests {
         assert!(!auto(true, &[("NO_COLOR", "0"), ("CLICOLOR_FORCE", "1")]));
         assert!(auto(false, &[("CLICOLOR_FORCE", "1")]));
         assert!(!auto(false, &[("CLICOLOR_FORCE", "0")]));
-        assert!(is_colored(
+        assert!(should_use_color(
             Color::Always,
             false,
             environment(&[("NO_COLOR", "1")])
         ));
-        assert!(!is_colored(
+        assert!(!should_use_color(
             Color::Never,
             true,
             environment(&[("CLICOLOR_FORCE", "1")])
@@ -122,10 +123,19 @@ mod tests {
 
     #[test]
     fn the_first_locale_variable_that_is_set_decides() {
-        assert!(is_utf8(environment(&[("LANG", "de_DE.UTF-8")])));
-        assert!(is_utf8(environment(&[("LC_CTYPE", "C.utf8"), ("LANG", "C")])));
-        assert!(!is_utf8(environment(&[("LC_ALL", "C"), ("LANG", "de_DE.UTF-8")])));
-        assert!(is_utf8(environment(&[("LC_ALL", ""), ("LANG", "en_US.UTF-8")])));
-        assert!(!is_utf8(environment(&[("LC_ALL", "POSIX")])));
+        assert!(is_locale_utf8(environment(&[("LANG", "de_DE.UTF-8")])));
+        assert!(is_locale_utf8(environment(&[
+            ("LC_CTYPE", "C.utf8"),
+            ("LANG", "C")
+        ])));
+        assert!(!is_locale_utf8(environment(&[
+            ("LC_ALL", "C"),
+            ("LANG", "de_DE.UTF-8")
+        ])));
+        assert!(is_locale_utf8(environment(&[
+            ("LC_ALL", ""),
+            ("LANG", "en_US.UTF-8")
+        ])));
+        assert!(!is_locale_utf8(environment(&[("LC_ALL", "POSIX")])));
     }
 }

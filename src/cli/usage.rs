@@ -6,7 +6,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use super::message::Failure;
 use crate::policy::platforms;
 use crate::policy::question::Target;
-use crate::render::explain::is_platform;
+use crate::render::explain::is_known_platform_name;
 use crate::typed_words::correction_for_typo;
 
 /// Flags of kubectl and of similar tools that do not exist here, and what to use instead.
@@ -47,7 +47,8 @@ const FLAGS_OF_OTHER_TOOLS: &[(&str, &str)] = &[
     ),
 ];
 
-/// Commands that people expect, or that only another build has, and what to do.
+/// Words that people try as subcommands, or that only a build with other features has, each with a hint on what to do
+/// instead.
 const OTHER_COMMANDS: &[(&[&str], &str)] = &[
     (&["version"], "use --version"),
     (
@@ -81,23 +82,26 @@ pub(super) fn failure_from_clap_error(error: &clap::Error, command: &clap::Comma
     let flag = text(ContextKind::InvalidArg).map_or_else(|| "a flag".to_owned(), without_value_placeholder);
     let value = text(ContextKind::InvalidValue).unwrap_or_default();
     match error.kind() {
-        ErrorKind::UnknownArgument => unknown_word_error(&flag, command),
+        ErrorKind::UnknownArgument => unknown_argument_error(&flag, command),
         ErrorKind::InvalidSubcommand => {
             let word = text(ContextKind::InvalidSubcommand).unwrap_or_default();
-            unknown_word_error(word, command)
+            unknown_argument_error(word, command)
         }
-        ErrorKind::InvalidValue if value.is_empty() => {
-            usage_error(format!("{flag} needs a value{}", valid_values_hint(error)))
-        }
+        ErrorKind::InvalidValue if value.is_empty() => usage_error(format!(
+            "{flag} needs a value{}",
+            valid_values_message_suffix(error)
+        )),
         ErrorKind::InvalidValue if EXPRESSION_FORMATS.iter().any(|format| value.starts_with(format)) => {
             usage_error(format!(
                 "{flag} cannot be \"{}\"; use -o json and jq",
                 value.escape_debug()
             ))
         }
-        ErrorKind::InvalidValue if flag == "--policy" && is_platform(value) => usage_error(format!(
-            "--policy cannot be \"{value}\": no limit of its own is known, so upstream's apply; leave --policy out"
-        )),
+        ErrorKind::InvalidValue if flag == "--policy" && is_known_platform_name(value) => {
+            usage_error(format!(
+                "--policy cannot be \"{value}\": no limit of its own is known, so upstream's apply; leave --policy out"
+            ))
+        }
         // The names of platforms are short, so clap's own suggestion would find any name similar to another.
         ErrorKind::InvalidValue if flag == "--policy" => {
             let names: Vec<&str> = platforms::names().collect();
@@ -110,7 +114,7 @@ pub(super) fn failure_from_clap_error(error: &clap::Error, command: &clap::Comma
         ErrorKind::InvalidValue => usage_error(format!(
             "{flag} cannot be \"{}\"{}",
             value.escape_debug(),
-            valid_values_hint(error)
+            valid_values_message_suffix(error)
         )),
         ErrorKind::ValueValidation if flag == "--v" && value.parse::<Target>().is_ok() => {
             usage_error(format!(
@@ -120,7 +124,7 @@ pub(super) fn failure_from_clap_error(error: &clap::Error, command: &clap::Comma
         }
         // The value parser's own error quotes the value and says what was expected.
         ErrorKind::ValueValidation => match std::error::Error::source(error) {
-            Some(source) => usage_error(flag).because(source.to_string()),
+            Some(source) => usage_error(flag).with_cause(source.to_string()),
             None => usage_error(format!("{flag} cannot be \"{}\"", value.escape_debug())),
         },
         ErrorKind::NoEquals => usage_error(format!("{flag} takes its value after a =")),
@@ -175,7 +179,7 @@ fn without_value_placeholder(argument: &str) -> String {
         .to_owned()
 }
 
-fn valid_values_hint(error: &clap::Error) -> String {
+fn valid_values_message_suffix(error: &clap::Error) -> String {
     if let Some(ContextValue::String(near)) = error.get(ContextKind::SuggestedValue) {
         return format!("; did you mean {near}?");
     }
@@ -195,7 +199,7 @@ fn valid_values_hint(error: &clap::Error) -> String {
 }
 
 /// The error for a word that is not a flag or a command, with a suggestion if there is one.
-fn unknown_word_error(word: &str, command: &clap::Command) -> Failure {
+fn unknown_argument_error(word: &str, command: &clap::Command) -> Failure {
     let shown = word.escape_debug();
     if let Some((_, instead)) = FLAGS_OF_OTHER_TOOLS.iter().find(|(flag, _)| *flag == word) {
         return usage_error(format!("kubectl skew has no flag {shown}: {instead}"));

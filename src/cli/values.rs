@@ -17,7 +17,7 @@ use crate::policy::platforms::{self, PolicyChoice};
 use crate::policy::question::{FailOn, Target};
 use crate::policy::verdict::Severity;
 use crate::render::{Format, GroupBy, SortBy, UnknownFormat, View};
-use crate::typed_words::duration;
+use crate::typed_words::parse_duration_up_to_a_year;
 
 /// A parser that accepts one of these words, and returns the value that is paired with it.
 fn keyword_parser<T: Copy + Send + Sync + 'static>(
@@ -35,19 +35,19 @@ fn keyword_parser<T: Copy + Send + Sync + 'static>(
 }
 
 /// A parser for a path that may be empty. As with kubectl's flags, an empty path means none.
-pub(super) fn path_or_none_parser() -> impl TypedValueParser<Value = PathBuf> {
+pub(super) fn possibly_empty_path_parser() -> impl TypedValueParser<Value = PathBuf> {
     OsStringValueParser::new().map(PathBuf::from)
 }
 
 /// Boolean flags as in kubectl: `--flag`, `--flag=true` or `--flag=false`.
-pub(super) trait Switch {
+pub(super) trait BooleanFlagExt {
     /// Makes the argument a boolean flag that is false if it is not given.
     fn boolean_flag(self) -> Self;
     /// Makes the argument a boolean flag that is `None` if it is not given.
     fn optional_boolean_flag(self) -> Self;
 }
 
-impl Switch for clap::Arg {
+impl BooleanFlagExt for clap::Arg {
     fn boolean_flag(self) -> Self {
         self.optional_boolean_flag()
             .required(false)
@@ -94,7 +94,7 @@ pub(super) fn pattern_parser() -> impl TypedValueParser<Value = Pattern> {
 
 /// A parser for a duration above zero.
 pub(super) fn time_limit_parser() -> impl TypedValueParser<Value = Duration> {
-    StringValueParser::new().try_map(|typed| match duration(&typed) {
+    StringValueParser::new().try_map(|typed| match parse_duration_up_to_a_year(&typed) {
         Ok(Duration::ZERO) => Err("the time limit must be above zero: use 30s or 2m".to_owned()),
         parsed => parsed,
     })
@@ -107,7 +107,7 @@ pub(super) enum Until {
     Changed,
 }
 
-pub(super) fn until_parser() -> impl TypedValueParser<Value = Until> {
+pub(super) fn until_flag_parser() -> impl TypedValueParser<Value = Until> {
     keyword_parser([("ready", Until::Ready), ("changed", Until::Changed)])
 }
 
@@ -222,7 +222,7 @@ pub(super) fn node_selector_parser() -> impl TypedValueParser<Value = NodeSelect
     })
 }
 
-pub(super) fn selector_parser() -> impl TypedValueParser<Value = Selector> {
+pub(super) fn selector_flag_parser() -> impl TypedValueParser<Value = Selector> {
     from_str_parser()
 }
 
@@ -257,14 +257,14 @@ pub(super) fn namespace_parser() -> impl TypedValueParser<Value = String> {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct FileFormat {
+pub(super) struct OutputFile {
     pub(super) format: Format,
     pub(super) path: PathBuf,
 }
 
 /// Why a text is not `FORMAT=PATH`.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub(super) enum FileFormatError {
+pub(super) enum OutputFileError {
     #[error("use FORMAT=PATH, for example junit=skew.xml")]
     Shape,
     #[error(transparent)]
@@ -276,15 +276,15 @@ pub(super) enum FileFormatError {
     Stdout,
 }
 
-impl FromStr for FileFormat {
-    type Err = FileFormatError;
+impl FromStr for OutputFile {
+    type Err = OutputFileError;
 
-    fn from_str(text: &str) -> Result<Self, FileFormatError> {
-        let (format, path) = text.split_once('=').ok_or(FileFormatError::Shape)?;
+    fn from_str(text: &str) -> Result<Self, OutputFileError> {
+        let (format, path) = text.split_once('=').ok_or(OutputFileError::Shape)?;
         let format = format.parse()?;
         match path {
-            "" => Err(FileFormatError::NoPath),
-            "-" => Err(FileFormatError::Stdout),
+            "" => Err(OutputFileError::NoPath),
+            "-" => Err(OutputFileError::Stdout),
             path => Ok(Self {
                 format,
                 path: path.into(),
@@ -293,7 +293,7 @@ impl FromStr for FileFormat {
     }
 }
 
-pub(super) fn file_format_parser() -> impl TypedValueParser<Value = FileFormat> {
+pub(super) fn output_file_parser() -> impl TypedValueParser<Value = OutputFile> {
     from_str_parser()
 }
 
@@ -305,15 +305,15 @@ mod tests {
     fn an_output_file_is_a_format_and_a_path() {
         assert_eq!(
             "JUnit=a=b.xml".parse(),
-            Ok(FileFormat {
+            Ok(OutputFile {
                 format: Format::Junit,
                 path: "a=b.xml".into()
             })
         );
-        assert_eq!("junit".parse::<FileFormat>(), Err(FileFormatError::Shape));
-        assert_eq!("junit=".parse::<FileFormat>(), Err(FileFormatError::NoPath));
-        assert_eq!("json=-".parse::<FileFormat>(), Err(FileFormatError::Stdout));
-        let typo = "jsno=x".parse::<FileFormat>();
-        std::assert_matches!(typo, Err(FileFormatError::Format(_)));
+        assert_eq!("junit".parse::<OutputFile>(), Err(OutputFileError::Shape));
+        assert_eq!("junit=".parse::<OutputFile>(), Err(OutputFileError::NoPath));
+        assert_eq!("json=-".parse::<OutputFile>(), Err(OutputFileError::Stdout));
+        let typo = "jsno=x".parse::<OutputFile>();
+        std::assert_matches!(typo, Err(OutputFileError::Format(_)));
     }
 }

@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use clap::Args;
 
-use super::values::Switch as _;
-use crate::typed_words::duration;
+use super::values::BooleanFlagExt as _;
+use crate::typed_words::parse_duration_up_to_a_year;
 
-/// The flags of a report that `wait` accepts besides those of the connection, each with its meaning here.
+/// The flags of the main command that `wait` also accepts, besides the connection flags, each with its help text for
+/// `wait`.
 pub(super) const SHARED_FLAGS: [(&str, &str); 7] = [
     ("rollback", "Wait for that version or an older one"),
     (
@@ -47,6 +48,6 @@ fn parse_duration_or_zero(text: &str) -> Result<Duration, String> {
     if text == "0" {
         Ok(Duration::ZERO)
     } else {
-        duration(text)
+        parse_duration_up_to_a_year(text)
     }
 }

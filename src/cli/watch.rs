@@ -4,32 +4,32 @@ use jiff::Timestamp;
 
 use super::message::{self, Failure};
 use super::output::{self, PipeState};
-use super::request::Showing;
+use super::request::OutputSettings;
 use super::show;
 use super::sources::{self, INTERRUPTED};
 use super::values::Until;
 use crate::collect::update::Update;
-use crate::judge::{Options, Reading, Updates, today};
+use crate::judge::{ClusterUpdates, Options, SnapshotRequest, today};
 use crate::render::Format;
 use crate::report::{Judgement, TargetKind, Verdict};
-use crate::risks::unchecked_drains;
+use crate::risks::reasons_drain_check_is_incomplete;
 
 /// Watches a live cluster. Only a failure of the first read ends the run; later ones are warnings.
 pub(super) fn watch_and_print_reports(
-    reading: &Reading,
+    request: &SnapshotRequest,
     mut options: Options,
-    showing: &Showing,
+    settings: &OutputSettings,
     until: Option<Until>,
 ) -> Result<u8, Failure> {
     sources::exit_on_interrupt();
-    let mut updates = Updates::of(reading).expect("-w was rejected for a dump");
-    let mut cluster = match updates.first() {
+    let mut updates = ClusterUpdates::for_live_cluster(request).expect("-w was rejected for a dump");
+    let mut cluster = match updates.first_snapshot_and_start_time() {
         Ok((cluster, _)) => cluster,
-        Err(unread) => return sources::exit_code_or_failure(unread),
+        Err(unread) => return sources::interrupt_exit_code_or_read_failure(unread),
     };
     sources::warn_of_unchecked_drains(&cluster, options.check_drains, "");
-    let mut printer = Printer {
-        showing,
+    let mut printer = ReportPrinter {
+        showing: settings,
         until,
         last: None,
         stale: None,
@@ -37,26 +37,26 @@ pub(super) fn watch_and_print_reports(
     loop {
         match crate::judge(cluster.clone(), &options) {
             Ok(report) => {
-                report.pin_relative_target(&mut options.question.target);
+                report.replace_relative_target_with_minor(&mut options.question.target);
                 // Once the target was accepted, reaching it during the watch is reported as DONE, as with
                 // `--allow-reached`.
                 let target = report.target.as_ref();
                 options.allow_reached |= target.is_some_and(|it| it.kind != TargetKind::Refused);
                 if printer.stale.take().is_some() && cluster.has_listed_nodes_and_pods() {
-                    message::print_note("the report is up to date again", true);
+                    message::print_note_to_stderr("the report is up to date again", true);
                 }
-                if let Some(code) = printer.print_if_changed(report)? {
+                if let Some(code) = printer.print_if_new_and_get_exit_code_if_done(report)? {
                     return Ok(code);
                 }
             }
             Err(failure) if printer.last.is_none() => return Err(failure),
-            Err(failure) => printer.warn_of_stale_report(cluster.masker.mask(&failure.line())),
+            Err(failure) => printer.warn_of_stale_report(cluster.masker.mask(&failure.message_in_one_line())),
         }
         cluster = loop {
             match updates.next() {
                 Some(Update::Changed(changed, _)) => {
-                    if unchecked_drains(&changed.observed.extras)
-                        .ne(unchecked_drains(&cluster.observed.extras))
+                    if reasons_drain_check_is_incomplete(&changed.observed.extras)
+                        .ne(reasons_drain_check_is_incomplete(&cluster.observed.extras))
                     {
                         sources::warn_of_unchecked_drains(&changed, options.check_drains, "");
                     }
@@ -75,8 +75,8 @@ pub(super) fn watch_and_print_reports(
     }
 }
 
-struct Printer<'a> {
-    showing: &'a Showing,
+struct ReportPrinter<'a> {
+    showing: &'a OutputSettings,
     until: Option<Until>,
     /// The last report, and its text.
     last: Option<(Judgement, Vec<u8>)>,
@@ -84,14 +84,14 @@ struct Printer<'a> {
     stale: Option<(Timestamp, String)>,
 }
 
-impl Printer<'_> {
+impl ReportPrinter<'_> {
     /// Prints a report if it is new, and returns the exit code if the watch ends with it.
-    fn print_if_changed(&mut self, report: Judgement) -> Result<Option<u8>, Failure> {
+    fn print_if_new_and_get_exit_code_if_done(&mut self, report: Judgement) -> Result<Option<u8>, Failure> {
         if self.last.as_ref().is_some_and(|(last, _)| *last == report) {
             return Ok(None);
         }
         let mut ends = match self.until {
-            Some(Until::Ready) if report.verified().is_some() || report.preflight().is_some() => {
+            Some(Until::Ready) if report.verify_answer().is_some() || report.preflight_answer().is_some() => {
                 report.gate.passed
             }
             Some(Until::Ready) => {
@@ -103,7 +103,7 @@ impl Printer<'_> {
             Some(Until::Changed) => self.last.is_some(),
             None => false,
         };
-        show::write_files_and_notes(&report, self.showing)?;
+        show::write_output_files_and_stderr_notes(&report, self.showing)?;
         let text = show::render_to_bytes(&report, self.showing.format, &self.showing.style)?;
         // With `-q` or `-l`, many changes do not show in the text.
         if ends || self.last.as_ref().is_none_or(|(_, last)| *last != text) {

@@ -4,17 +4,18 @@ use std::io::{self, Read};
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
 
-use super::dump::Damage;
+use super::dump::DamagedArchiveError;
 
-/// This many UTF-16 code units in a row, each made of two ASCII bytes, are taken for UTF-8 text and not for Chinese.
+/// In a file that starts as UTF-16, this many code units in a row that each consist of two ASCII bytes show that it
+/// continues as UTF-8. Fewer could be Chinese text.
 const ASCII_RUN_OF_UTF8: usize = 24;
 
-const MIXED_ENCODINGS: Damage = Damage(
+const MIXED_ENCODINGS: DamagedArchiveError = DamagedArchiveError(
     "it starts as UTF-16, and is cut or goes on as UTF-8: write each command to a file of its own, or save it as UTF-8",
 );
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark, and removes the mark. An invalid byte becomes U+FFFD.
-pub(crate) fn decoded(bytes: impl Read) -> impl Read {
+pub(crate) fn utf8_reader_from_utf8_or_utf16(bytes: impl Read) -> impl Read {
     DecodeReaderBytesBuilder::new()
         .encoding(Some(encoding_rs::UTF_8))
         .bom_override(true)
@@ -33,12 +34,13 @@ pub(crate) fn decoded(bytes: impl Read) -> impl Read {
 struct MixedEncodingGuard<R> {
     bytes: R,
     bytes_read: usize,
-    /// The last two bytes that were read.
+    /// The last two bytes that were read, which form one UTF-16 code unit.
     unit: [u8; 2],
     is_utf8: bool,
     /// How many of the last UTF-16 code units in a row consist of two ASCII bytes.
     ascii_run: usize,
-    /// Whether one of the code units in `ascii_run` has a colon or a line break.
+    /// Whether the latest run of ASCII bytes, which suggests that the input has changed to UTF-8, has a colon or a line
+    /// break.
     run_has_separator: bool,
 }
 
@@ -84,7 +86,7 @@ mod tests {
     use super::*;
 
     fn decode(bytes: &[u8]) -> Option<String> {
-        io::read_to_string(decoded(bytes)).ok()
+        io::read_to_string(utf8_reader_from_utf8_or_utf16(bytes)).ok()
     }
 
     fn utf16_with_mark(text: &str, order: fn(u16) -> [u8; 2]) -> Vec<u8> {

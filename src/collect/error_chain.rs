@@ -4,7 +4,9 @@ use std::error::Error;
 use std::io;
 
 /// An error and its causes. `io::Error::source` skips the error that it wraps, so the wrapped error is taken out here.
-pub(crate) fn chain<'a>(error: &'a (dyn Error + 'static)) -> impl Iterator<Item = &'a (dyn Error + 'static)> {
+pub(crate) fn error_and_its_causes<'a>(
+    error: &'a (dyn Error + 'static),
+) -> impl Iterator<Item = &'a (dyn Error + 'static)> {
     std::iter::successors(Some(error), |error| direct_cause(*error))
 }
 
@@ -17,7 +19,7 @@ fn direct_cause<'a>(error: &'a (dyn Error + 'static)) -> Option<&'a (dyn Error +
 
 /// Joins error messages into one line, from the outermost to the innermost. Many libraries repeat their cause in their
 /// own message, so repetitions are left out.
-pub(crate) fn join_messages(messages: impl IntoIterator<Item = impl ToString>) -> String {
+pub(crate) fn join_messages_without_repeats(messages: impl IntoIterator<Item = impl ToString>) -> String {
     let mut kept: Vec<String> = Vec::new();
     for message in messages.into_iter().map(|message| message.to_string()) {
         if !kept.iter().any(|earlier| earlier.contains(&message)) {
@@ -29,5 +31,5 @@ pub(crate) fn join_messages(messages: impl IntoIterator<Item = impl ToString>) -
 
 /// The message of the innermost cause of an error.
 pub(crate) fn innermost_message(error: &(dyn Error + 'static)) -> String {
-    chain(error).last().unwrap_or(error).to_string()
+    error_and_its_causes(error).last().unwrap_or(error).to_string()
 }

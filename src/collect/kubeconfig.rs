@@ -35,13 +35,13 @@ pub(crate) struct Kubeconfig {
 }
 
 /// The kubeconfig files that the environment and `--kubeconfig` name.
-pub(crate) fn files_of_this_run(explicit: Option<&Path>) -> Vec<PathBuf> {
+pub(crate) fn kubeconfig_paths_to_read(kubeconfig_flag: Option<&Path>) -> Vec<PathBuf> {
     let variable = std::env::var_os("KUBECONFIG");
     // The folders of Windows may be on a network drive, so they are looked at only if they matter.
-    choose_files(explicit, variable.as_deref(), home_directory)
+    choose_kubeconfig_paths(kubeconfig_flag, variable.as_deref(), home_directory)
 }
 
-/// The directory that has kubectl's `.kube`.
+/// The user's home directory, in which kubectl looks for `.kube`.
 pub(super) fn home_directory() -> Option<PathBuf> {
     if cfg!(windows) {
         windows_home(|name| std::env::var_os(name))
@@ -52,8 +52,8 @@ pub(super) fn home_directory() -> Option<PathBuf> {
 
 /// The home directory on Windows, as client-go's `homedir` finds it: the first of `HOME`, `HOMEDRIVE` with `HOMEPATH`,
 /// and `USERPROFILE` that has a kubeconfig. If none has one, the result serves only to name the missing file.
-fn windows_home(variable: impl Fn(&str) -> Option<OsString>) -> Option<PathBuf> {
-    let set = |name| variable(name).filter(|value| !value.is_empty());
+fn windows_home(read_env: impl Fn(&str) -> Option<OsString>) -> Option<PathBuf> {
+    let set = |name| read_env(name).filter(|value| !value.is_empty());
     let drive = set("HOMEDRIVE").zip(set("HOMEPATH"));
     let drive = drive.map(|(drive, path)| OsString::from_iter([drive, path]));
     let [home, drive, profile] = [set("HOME"), drive, set("USERPROFILE")].map(|it| it.map(PathBuf::from));
@@ -71,15 +71,15 @@ fn default_kubeconfig_in(home: &Path) -> PathBuf {
 }
 
 /// The kubeconfig files to read: only that of `--kubeconfig`, else those of `KUBECONFIG`, else `~/.kube/config`.
-fn choose_files(
-    explicit: Option<&Path>,
-    variable: Option<&OsStr>,
+fn choose_kubeconfig_paths(
+    kubeconfig_flag: Option<&Path>,
+    kubeconfig_env: Option<&OsStr>,
     home: impl Fn() -> Option<PathBuf>,
 ) -> Vec<PathBuf> {
-    if let Some(path) = explicit {
+    if let Some(path) = kubeconfig_flag {
         return vec![path.to_owned()];
     }
-    let Some(list) = variable.filter(|list| !list.is_empty()) else {
+    let Some(list) = kubeconfig_env.filter(|list| !list.is_empty()) else {
         return Vec::from_iter(home().as_deref().map(default_kubeconfig_in));
     };
     let mut files: Vec<PathBuf> = Vec::new();
@@ -93,12 +93,17 @@ fn choose_files(
 
 impl Kubeconfig {
     /// The kubeconfig that the environment and `--kubeconfig` name.
-    pub(crate) fn of_this_run(explicit: Option<&Path>) -> Result<Self, KubeconfigError> {
-        Self::read(files_of_this_run(explicit), explicit.is_some())
+    pub(crate) fn read_from_flag_or_environment(
+        kubeconfig_flag: Option<&Path>,
+    ) -> Result<Self, KubeconfigError> {
+        Self::read_and_merge(
+            kubeconfig_paths_to_read(kubeconfig_flag),
+            kubeconfig_flag.is_some(),
+        )
     }
 
     /// Reads and merges kubeconfig files. A missing file is skipped, unless `must_exist` is set.
-    pub(crate) fn read(files: Vec<PathBuf>, must_exist: bool) -> Result<Self, KubeconfigError> {
+    pub(crate) fn read_and_merge(files: Vec<PathBuf>, must_exist: bool) -> Result<Self, KubeconfigError> {
         let mut merged = Self {
             all_missing: true,
             ..Self::default()
@@ -123,7 +128,7 @@ impl Kubeconfig {
 
     /// Merges one more kubeconfig file into this one. Entries from earlier files are kept.
     fn merge_file(&mut self, path: &Path, text: &str) -> Result<(), KubeconfigError> {
-        let mut file = parse(path, text)?;
+        let mut file = parse_kubeconfig_file(path, text)?;
         let folder = path.parent().unwrap_or(Path::new(""));
         for named in &mut file.clusters {
             resolve_relative_path(folder, &mut named.cluster.certificate_authority);
@@ -178,14 +183,14 @@ fn add_missing_entries<T: Clone>(merged: &mut BTreeMap<String, T>, later: &BTree
 
 fn check_unique_names(
     mut names: Vec<&String>,
-    list: &'static str,
+    section_name: &'static str,
     path: &Path,
 ) -> Result<(), KubeconfigError> {
     names.sort();
     match names.array_windows().find(|[one, next]| one == next) {
         Some(&[name, _]) => Err(KubeconfigError::Duplicate {
             path: path.to_owned(),
-            list,
+            list: section_name,
             name: name.clone(),
         }),
         None => Ok(()),
@@ -242,13 +247,13 @@ struct NamedUser {
     pub(super) user: UserEntry,
 }
 
-/// Reads the text of a kubeconfig file.
-fn parse(path: &Path, text: &str) -> Result<KubeconfigFile, KubeconfigError> {
+/// Parses the YAML text of a kubeconfig file. `path` is only for error messages.
+fn parse_kubeconfig_file(path: &Path, text: &str) -> Result<KubeconfigFile, KubeconfigError> {
     let read = |duplicates: DuplicateKeyPolicy| -> Result<Option<KubeconfigFile>, _> {
-        let options = crate::yaml::options(duplicates);
-        serde_saphyr::from_str_with_options(first_document(text), options).map_err(|error| {
+        let options = crate::yaml::parser_options_with_limits(duplicates);
+        serde_saphyr::from_str_with_options(first_yaml_document(text), options).map_err(|error| {
             let (path, location) = (path.to_owned(), error.location());
-            match Limit::of(&error) {
+            match Limit::from_parser_error(&error) {
                 Some(limit) => KubeconfigError::OverLimit { path, limit },
                 None => KubeconfigError::Parse {
                     path,
@@ -277,12 +282,12 @@ fn parse(path: &Path, text: &str) -> Result<KubeconfigFile, KubeconfigError> {
 
 /// The names of the contexts in the text of a kubeconfig; `None` if it is invalid.
 pub fn context_names(text: &str) -> Option<Vec<String>> {
-    let file = parse(Path::new(""), text).ok()?;
+    let file = parse_kubeconfig_file(Path::new(""), text).ok()?;
     Some(file.contexts.into_iter().map(|context| context.name).collect())
 }
 
 /// The first document of a YAML text. Go's YAML library reads only that one and ignores the rest.
-pub(super) fn first_document(text: &str) -> &str {
+pub(super) fn first_yaml_document(text: &str) -> &str {
     let mut begun = false;
     let mut end = 0;
     for line in text.split_inclusive('\n') {
@@ -322,7 +327,7 @@ pub(crate) struct ClusterEntry {
     pub(crate) insecure_skip_tls_verify: bool,
     #[serde(deserialize_with = "non_empty_text")]
     pub(crate) certificate_authority: Option<String>,
-    /// Certificate authorities, base64 of PEM.
+    /// The CA certificates for the API server, as base64-encoded PEM.
     #[serde(deserialize_with = "non_empty_text")]
     pub(crate) certificate_authority_data: Option<String>,
     #[serde(deserialize_with = "non_empty_text")]
@@ -335,7 +340,7 @@ pub(crate) struct ClusterEntry {
 
 impl ClusterEntry {
     /// The extension of this cluster entry that is passed to an exec plugin that asks for cluster information.
-    pub(crate) fn exec_extension(&self) -> Option<&serde_json::Value> {
+    pub(crate) fn extension_for_exec_plugin(&self) -> Option<&serde_json::Value> {
         const NAME: &str = "client.authentication.k8s.io/exec";
         Some(&self.extensions.iter().find(|it| it.name == NAME)?.extension)
     }
@@ -561,18 +566,18 @@ mod tests {
         let home = || Some(PathBuf::from("/home/ann"));
         let list = std::env::join_paths(["/a", "", "/b", "/a"]).unwrap();
         assert_eq!(
-            choose_files(Some(Path::new("x")), Some(&list), home),
+            choose_kubeconfig_paths(Some(Path::new("x")), Some(&list), home),
             [PathBuf::from("x")]
         );
         assert_eq!(
-            choose_files(None, Some(&list), home),
+            choose_kubeconfig_paths(None, Some(&list), home),
             [PathBuf::from("/a"), PathBuf::from("/b")]
         );
         assert_eq!(
-            choose_files(None, Some(OsStr::new("")), home),
+            choose_kubeconfig_paths(None, Some(OsStr::new("")), home),
             [PathBuf::from("/home/ann/.kube/config")]
         );
-        assert!(choose_files(None, None, || None).is_empty());
+        assert!(choose_kubeconfig_paths(None, None, || None).is_empty());
     }
 
     #[test]

@@ -41,12 +41,12 @@ impl fmt::Display for SecretString {
 
 /// Holds the credentials of a run, and masks them in messages and reports.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Masker {
-    /// The credentials, the longest first, because one may be a part of another.
+pub(crate) struct SecretMasker {
+    /// The credentials to mask, the longest first, because one may be a part of another.
     secrets: Vec<SecretString>,
 }
 
-impl Masker {
+impl SecretMasker {
     pub(crate) const NONE: Self = Self { secrets: Vec::new() };
     /// The length of the shortest text that is masked. A shorter one is not a credential, and would match ordinary words.
     const SHORTEST: usize = 4;
@@ -73,7 +73,7 @@ impl Masker {
             .sort_by_key(|secret| std::cmp::Reverse(secret.expose().len()));
     }
 
-    /// The credentials themselves, to be masked elsewhere too.
+    /// The unmasked credentials that this masker knows, so that another masker can take them over.
     pub(crate) fn secrets(&self) -> impl Iterator<Item = SecretString> {
         self.secrets.iter().cloned()
     }
@@ -94,20 +94,20 @@ impl Masker {
     }
 
     /// Masks a report while it is written. Each write must consist of whole lines, as those of the renderers do.
-    pub(crate) fn masking_writer<'a>(&'a self, out: &'a mut dyn Write) -> impl Write + 'a {
+    pub(crate) fn report_masking_writer<'a>(&'a self, out: &'a mut dyn Write) -> impl Write + 'a {
         MaskedLines { masker: self, out }
     }
 
-    fn mask_secrets(&self, text: String, mask: &str, min_secret_length: usize) -> String {
+    fn mask_secrets(&self, text: String, replacement: &str, min_secret_length: usize) -> String {
         let secrets = self.secrets.iter().map(SecretString::expose);
         secrets
             .filter(|secret| secret.len() >= min_secret_length)
-            .fold(text, |text, secret| mask_secret(text, secret, mask))
+            .fold(text, |text, secret| mask_secret(text, secret, replacement))
     }
 }
 
 struct MaskedLines<'a> {
-    masker: &'a Masker,
+    masker: &'a SecretMasker,
     out: &'a mut dyn Write,
 }
 
@@ -122,9 +122,10 @@ impl Write for MaskedLines<'_> {
     }
 }
 
-/// Replaces a secret, and every long prefix of it, by the mask.
-fn mask_secret(text: String, secret: &str, mask: &str) -> String {
-    let beginning = secret.char_indices().nth(Masker::SHORTEST_PREFIX);
+/// Replaces a secret in `text`, and each prefix of it that is longer than a few characters ([`SecretMasker::SHORTEST_PREFIX`]),
+/// by `replacement`.
+fn mask_secret(text: String, secret: &str, replacement: &str) -> String {
+    let beginning = secret.char_indices().nth(SecretMasker::SHORTEST_PREFIX);
     let beginning = beginning.map_or(secret, |(end, _)| &secret[..end]);
     // A report has megabytes, so it is copied only if necessary.
     if !text.contains(beginning) {
@@ -136,7 +137,7 @@ fn mask_secret(text: String, secret: &str, mask: &str) -> String {
         let (before, found) = rest.split_at(at);
         let alike = found.chars().zip(secret.chars()).take_while(|(a, b)| a == b);
         let length: usize = alike.map(|(c, _)| c.len_utf8()).sum();
-        shown.extend([before, mask]);
+        shown.extend([before, replacement]);
         rest = &found[length..];
     }
     shown + rest
@@ -146,8 +147,8 @@ fn mask_secret(text: String, secret: &str, mask: &str) -> String {
 mod tests {
     use super::*;
 
-    fn masker<const N: usize>(secrets: [&str; N]) -> Masker {
-        let mut masker = Masker::default();
+    fn masker<const N: usize>(secrets: [&str; N]) -> SecretMasker {
+        let mut masker = SecretMasker::default();
         masker.add(secrets.map(SecretString::new));
         masker
     }

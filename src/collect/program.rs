@@ -16,13 +16,14 @@ pub enum LookupError {
 
 /// Finds the file of a program. A bare name is looked up in the PATH of this process. As in Go, the first executable file
 /// is taken, and it is refused if its entry in PATH is empty or relative.
-pub(crate) fn find(name: &OsStr) -> Result<PathBuf, LookupError> {
-    let endings = cfg!(windows).then(|| program_extensions(&std::env::var("PATHEXT").unwrap_or_default()));
-    find_in(std::env::var_os("PATH").as_deref(), endings.as_deref(), name)
+pub(crate) fn find_executable(name: &OsStr) -> Result<PathBuf, LookupError> {
+    let endings =
+        cfg!(windows).then(|| windows_executable_extensions(&std::env::var("PATHEXT").unwrap_or_default()));
+    find_executable_in(std::env::var_os("PATH").as_deref(), endings.as_deref(), name)
 }
 
 /// The file extensions of programs on Windows, in the order in which they are tried.
-fn program_extensions(pathext: &str) -> Vec<String> {
+fn windows_executable_extensions(pathext: &str) -> Vec<String> {
     let list = if pathext.is_empty() {
         ".com;.exe;.bat;.cmd"
     } else {
@@ -34,24 +35,30 @@ fn program_extensions(pathext: &str) -> Vec<String> {
         .collect()
 }
 
-/// Finds the file of a program in the directories of `path`. `endings` are the file extensions of programs on Windows,
-/// and `None` on other systems. Unlike Go, this never looks into the current directory by itself: Go would only refuse
-/// what it finds there.
-fn find_in(path: Option<&OsStr>, endings: Option<&[String]>, name: &OsStr) -> Result<PathBuf, LookupError> {
+/// Finds the file of a program in the directories of `search_path`, a value of PATH. `windows_extensions` is `None` on
+/// other systems. Unlike Go, this never looks into the current directory by itself: Go would only refuse what it finds
+/// there.
+fn find_executable_in(
+    search_path: Option<&OsStr>,
+    windows_extensions: Option<&[String]>,
+    name: &OsStr,
+) -> Result<PathBuf, LookupError> {
     // On Windows, a file without an ending is a script for another shell, like those that are installed next to az.cmd
     // and gcloud.cmd.
-    let whole = (endings.is_none() || Path::new(name).extension().is_some()).then(|| name.to_owned());
-    let longer = endings.unwrap_or_default().iter();
+    let whole =
+        (windows_extensions.is_none() || Path::new(name).extension().is_some()).then(|| name.to_owned());
+    let longer = windows_extensions.unwrap_or_default().iter();
     let longer = longer.map(|ending| OsString::from_iter([name, ending.as_ref()]));
     let names: Vec<PathBuf> = whole.into_iter().chain(longer).map(PathBuf::from).collect();
     if Path::new(name).components().count() > 1 || name.to_string_lossy().contains(std::path::is_separator) {
         // Outside Windows the file is not tested, because the attempt to start it gives the more precise error.
         let mut files = names.into_iter();
-        return (files.find(|file| endings.is_none() || file.is_file())).ok_or(LookupError::Missing);
+        return (files.find(|file| windows_extensions.is_none() || file.is_file()))
+            .ok_or(LookupError::Missing);
     }
-    let directories = std::env::split_paths(path.unwrap_or_default()).filter_map(|directory| {
+    let directories = std::env::split_paths(search_path.unwrap_or_default()).filter_map(|directory| {
         if directory.as_os_str().is_empty() {
-            endings.is_none().then(|| PathBuf::from("."))
+            windows_extensions.is_none().then(|| PathBuf::from("."))
         } else {
             Some(directory)
         }
@@ -78,21 +85,21 @@ fn is_executable(file: &Path) -> bool {
 /// A guard for a program in its own process group. Dropping the guard kills the program and all processes that it has
 /// started. Drop it before the child handle, because the process ID may then be reused.
 #[derive(Debug)]
-pub(crate) struct ProcessGroup(Option<u32>);
+pub(crate) struct ProcessGroupGuard(Option<u32>);
 
-impl ProcessGroup {
+impl ProcessGroupGuard {
     /// Guards the process group whose leader has this process ID.
-    pub(crate) fn new(leader: Option<u32>) -> Self {
-        Self(leader)
+    pub(crate) fn new(leader_pid: Option<u32>) -> Self {
+        Self(leader_pid)
     }
 
-    /// Leaves the child processes running, because the program has ended normally.
-    pub(crate) fn release(mut self) {
+    /// Drops the guard without killing the process group, because the program has ended normally.
+    pub(crate) fn release_without_killing(mut self) {
         self.0 = None;
     }
 }
 
-impl Drop for ProcessGroup {
+impl Drop for ProcessGroupGuard {
     fn drop(&mut self) {
         #[cfg(unix)]
         if let Some(leader) = self
@@ -139,8 +146,13 @@ mod tests {
             create_executable(&file(name));
         }
         let path = std::env::join_paths([PathBuf::new(), file("a"), file("b")]).unwrap();
-        let found =
-            |pathext, name: &Path| find_in(Some(&path), Some(&program_extensions(pathext)), name.as_os_str());
+        let found = |pathext, name: &Path| {
+            find_executable_in(
+                Some(&path),
+                Some(&windows_executable_extensions(pathext)),
+                name.as_os_str(),
+            )
+        };
         for (pathext, name, expected) in [
             ("", "az", Some("a/az.cmd")),
             ("", "aws", Some("a/aws.bat")),
@@ -172,7 +184,8 @@ mod tests {
         let absolute = folder.path().to_str().unwrap();
         let up = "../".repeat(std::env::current_dir().unwrap().components().count());
         let relative = format!("{up}{}", absolute.trim_start_matches('/'));
-        let found = |path: &str, name: &str| find_in(Some(OsStr::new(path)), None, OsStr::new(name));
+        let found =
+            |path: &str, name: &str| find_executable_in(Some(OsStr::new(path)), None, OsStr::new(name));
         assert_eq!(found(absolute, "login"), Ok(folder.path().join("login")));
         assert_eq!(
             found(&format!("/none:{absolute}"), "login"),
@@ -191,7 +204,7 @@ mod tests {
         }
         assert_eq!(found("", "./login"), Ok(PathBuf::from("./login")));
         assert_eq!(
-            find_in(None, None, OsStr::new("login")),
+            find_executable_in(None, None, OsStr::new("login")),
             Err(LookupError::Missing)
         );
     }

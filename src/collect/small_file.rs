@@ -5,12 +5,12 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use super::decoding::decoded;
+use super::decoding::utf8_reader_from_utf8_or_utf16;
 
 /// The largest size of a file that is read, in bytes. A kubeconfig of ten thousand clusters is smaller.
 const LARGEST: u64 = 64 << 20;
 
-/// The first bytes of files that people mistake for text, and what to say about them.
+/// The first bytes of file types that people mistake for plain text, each with its error message.
 const NOT_TEXT: [(&[u8], &str); 6] = [
     (
         b"PK\x03\x04",
@@ -27,21 +27,22 @@ const NOT_TEXT: [(&[u8], &str); 6] = [
 ];
 
 pub(crate) fn read(path: impl AsRef<Path>) -> io::Result<Vec<u8>> {
-    read_limited(File::open(path)?)
+    read_up_to_size_limit(File::open(path)?)
 }
 
 /// The text of a file in UTF-8, or in UTF-16 with a byte order mark, as Windows PowerShell writes it.
 pub(crate) fn read_text(path: impl AsRef<Path>) -> io::Result<String> {
-    text_of(File::open(path)?)
+    read_text_from_reader(File::open(path)?)
 }
 
 /// Reads the text of a small file from a reader, like [`read_text`]. An error never quotes the file, which may hold
 /// secrets.
-pub(crate) fn text_of(file: impl Read) -> io::Result<String> {
-    decode(&read_limited(file)?).map_err(|cause| io::Error::new(io::ErrorKind::InvalidData, cause))
+pub(crate) fn read_text_from_reader(file: impl Read) -> io::Result<String> {
+    decode_as_plain_text(&read_up_to_size_limit(file)?)
+        .map_err(|cause| io::Error::new(io::ErrorKind::InvalidData, cause))
 }
 
-fn read_limited(file: impl Read) -> io::Result<Vec<u8>> {
+fn read_up_to_size_limit(file: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     file.take(LARGEST + 1).read_to_end(&mut bytes)?;
     if bytes.len() as u64 > LARGEST {
@@ -53,20 +54,21 @@ fn read_limited(file: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-fn decode(bytes: &[u8]) -> Result<String, String> {
+fn decode_as_plain_text(bytes: &[u8]) -> Result<String, String> {
     if let Some((_, cause)) = NOT_TEXT.iter().find(|(start, _)| bytes.starts_with(start)) {
         return Err((*cause).to_owned());
     }
-    let text = io::read_to_string(decoded(bytes)).map_err(|error| error.to_string())?;
+    let text =
+        io::read_to_string(utf8_reader_from_utf8_or_utf16(bytes)).map_err(|error| error.to_string())?;
     if let Some(at) = text.find('\0') {
         return Err(format!(
             "line {} has zero bytes: it is not text, or it is UTF-16 without a byte order mark, which >> of PowerShell \
              appends; save it as UTF-8",
-            line_at(text.as_bytes(), at)
+            line_number_at(text.as_bytes(), at)
         ));
     }
     if let Some(at) = text.find("\x1b[") {
-        let line = line_at(text.as_bytes(), at);
+        let line = line_number_at(text.as_bytes(), at);
         return Err(format!(
             "line {line} has the colour codes of a terminal; write the file again without colour"
         ));
@@ -74,8 +76,8 @@ fn decode(bytes: &[u8]) -> Result<String, String> {
     Ok(text.trim_start_matches('\u{feff}').to_owned())
 }
 
-fn line_at(bytes: &[u8], at: usize) -> usize {
-    1 + memchr::memchr_iter(b'\n', &bytes[..at]).count()
+fn line_number_at(bytes: &[u8], byte_offset: usize) -> usize {
+    1 + memchr::memchr_iter(b'\n', &bytes[..byte_offset]).count()
 }
 
 /// Whether the path names something that another command cannot read again, such as `<(…)` or standard input.
@@ -95,7 +97,7 @@ mod tests {
             b"\xff\xfe\xe9\0\r\0\n\0",
             b"\xfe\xff\0\xe9\0\r\0\n",
         ] {
-            assert_eq!(text_of(bytes).unwrap(), "é\r\n", "{bytes:?}");
+            assert_eq!(read_text_from_reader(bytes).unwrap(), "é\r\n", "{bytes:?}");
         }
     }
 
@@ -109,7 +111,7 @@ mod tests {
             (b"\xff\xfe\0\0a\0\0\0", "UTF-32"),
             (b"PK\x03\x04", "spreadsheet"),
         ] {
-            let error = text_of(bytes).unwrap_err().to_string();
+            let error = read_text_from_reader(bytes).unwrap_err().to_string();
             assert!(error.contains(cause), "{bytes:?}: {error}");
         }
     }

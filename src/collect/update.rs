@@ -5,7 +5,7 @@ use std::time::Instant;
 /// An update about a cluster that is watched or polled. Each `Instant` is the time up to which all changes are included.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Update<C> {
-    /// The cluster was listed, or it has changed.
+    /// The cluster's current state, after it was listed or has changed, and the time up to which it includes all changes.
     Changed(C, Instant),
     Unchanged(Instant),
     /// The cluster cannot be watched, and is listed repeatedly instead. The text is the reason.

@@ -4,8 +4,8 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory};
 
-/// The oldest and the newest effective minor of the kube-apiservers. A component may not be newer than the oldest, nor
-/// too far behind the newest.
+/// The oldest and the newest minor of the kube-apiservers, using the emulated minor where there is one. A component may
+/// not be newer than the oldest, nor too far behind the newest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Apiservers {
     pub lo: Minor,
@@ -27,7 +27,7 @@ impl Apiservers {
         })
     }
 
-    /// The range of the judged kube-apiservers of a cluster; `None` if no version is known.
+    /// The oldest and the newest minor of a cluster's kube-apiservers; `None` if no version is known.
     pub fn of(inventory: &Inventory) -> Option<Self> {
         let judged = inventory
             .instances
@@ -37,7 +37,7 @@ impl Apiservers {
     }
 
     /// The newest minor of a kube-apiserver's binary, whatever it emulates. A rollback starts from it.
-    pub(crate) fn newest_binary(inventory: &Inventory) -> Option<Minor> {
+    pub(crate) fn newest_binary_minor(inventory: &Inventory) -> Option<Minor> {
         let judged = inventory
             .instances
             .iter()

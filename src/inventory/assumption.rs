@@ -10,11 +10,11 @@ use super::cluster::Inventory;
 use super::component::{self, Component, Instance, InstanceSource};
 use super::gap::WhyUnread;
 use super::gaps;
-use super::node::{self, KubeProxy, Node, ProxyUnit, Workload};
+use super::node::{self, KubeProxy, Node, ProxyUpgradeUnit, Workload};
 use super::read_gap::Resource;
-pub(crate) use super::rollout_names::resolve_rollout_names;
+pub(crate) use super::rollout_names::resolve_rollout_flag_to_node_names;
 use super::selector::{
-    MOST_POOLS, NodeSelector, SelectorError, full_node_name, name_for_no_pool, pool_names,
+    MOST_POOLS, NodeSelector, SelectorError, full_node_name, pool_name_for_unpooled_nodes, pool_names,
 };
 use super::unlisted;
 use super::version::{Minor, Version, VersionError};
@@ -26,7 +26,7 @@ pub struct Assumption {
     pub minor: Minor,
 }
 
-/// An assumption that applies to the report.
+/// An `--assume` that was applied before the cluster was judged, with the nodes that it changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Assumed {
@@ -46,7 +46,7 @@ pub struct Excluded {
     pub nodes: Vec<String>,
 }
 
-/// Why an assumption or an exclusion is not possible.
+/// Why an `--assume` or an `--exclude` cannot be applied.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AssumeError {
     #[error(
@@ -70,7 +70,7 @@ pub enum AssumeError {
     #[error("the minor of \"{}\" cannot be read; write one such as 1.36", .text.escape_debug())]
     Minor { text: String, source: VersionError },
     /// Nothing in the cluster matches the selector.
-    #[error("{} matches nothing in this cluster; {}", .selector.escape_debug(), describe_pools(.pools))]
+    #[error("{} matches nothing in this cluster; {}", .selector.escape_debug(), pool_list_for_error_message(.pools))]
     NoMatch {
         selector: String,
         /// The pools of the cluster, sorted.
@@ -118,13 +118,15 @@ pub fn assume(
     if assumptions.is_empty() {
         return Ok((inventory, Vec::new()));
     }
-    drop_derived_gaps(&mut inventory);
-    let mut answered = minors_that_answered_version(&inventory);
+    drop_gaps_derived_from_inventory(&mut inventory);
+    let mut answered = apiserver_minors_from_version_endpoint(&inventory);
     let mut assumed = Vec::new();
     for Assumption { selector, minor } in assumptions {
         let nodes = match selector {
-            NodeSelector::Component(component) => assume_component(&mut inventory, *component, *minor),
-            _ => assume_nodes(&mut inventory, selector, *minor)?,
+            NodeSelector::Component(component) => {
+                assume_minor_for_component(&mut inventory, *component, *minor)
+            }
+            _ => assume_minor_on_selected_nodes(&mut inventory, selector, *minor)?,
         };
         let nodes = nodes.ok_or_else(|| no_match_error(&inventory, selector))?;
         assumed.push(Assumed {
@@ -136,8 +138,8 @@ pub fn assume(
     component::sort_instances(&mut inventory.instances);
     inventory.instances.dedup();
     answered.retain(|&minor| apiservers(&inventory).any(|it| it.effective() == Some(minor)));
-    node::set_apiserver_minors_of_bound_nodes(&mut inventory.nodes, &inventory.instances, answered);
-    gaps::add_derived_gaps(&mut inventory);
+    node::record_own_apiserver_minor_on_nodes(&mut inventory.nodes, &inventory.instances, answered);
+    gaps::add_gaps_derived_from_inventory(&mut inventory);
     Ok((inventory, assumed))
 }
 
@@ -146,8 +148,8 @@ fn apiservers(inventory: &Inventory) -> impl Iterator<Item = &Instance> {
     instances.filter(|instance| instance.component == Component::KubeApiserver)
 }
 
-/// The effective minors of the apiservers that answered `/version`.
-fn minors_that_answered_version(inventory: &Inventory) -> BTreeSet<Minor> {
+/// The minors of the kube-apiservers that answered `/version`, using the emulated minor where there is one.
+fn apiserver_minors_from_version_endpoint(inventory: &Inventory) -> BTreeSet<Minor> {
     let server: Option<Version> = inventory.server_version.as_ref().and_then(|raw| raw.parse().ok());
     let has_answered = |instance: &&Instance| {
         matches!(instance.from, InstanceSource::Version | InstanceSource::Given)
@@ -163,7 +165,7 @@ fn minors_that_answered_version(inventory: &Inventory) -> BTreeSet<Minor> {
 
 /// Excludes the nodes that match these selectors, and returns which nodes each of them matched. A selector that matches
 /// no node is an error, unless `may_match_nothing` returns true for it.
-pub(crate) fn exclude(
+pub(crate) fn exclude_nodes(
     mut inventory: Inventory,
     selectors: &[NodeSelector],
     mut may_match_nothing: impl FnMut(&NodeSelector) -> bool,
@@ -171,15 +173,16 @@ pub(crate) fn exclude(
     if selectors.is_empty() {
         return Ok((inventory, Vec::new()));
     }
-    drop_derived_gaps(&mut inventory);
+    drop_gaps_derived_from_inventory(&mut inventory);
     let mut excluded = Vec::new();
     for selector in selectors {
         if let NodeSelector::Component(component) = selector {
             return Err(AssumeError::NotNodes(*component));
         }
-        let nodes = change_nodes(&mut inventory, selector, |node| node.excluded = true)?;
-        let nodes = nodes
-            .or_else(|| unlisted::exclude_unlisted_node(&mut inventory, selector).map(|name| [name].into()));
+        let nodes = change_selected_nodes(&mut inventory, selector, |node| node.excluded = true)?;
+        let nodes = nodes.or_else(|| {
+            unlisted::exclude_node_missing_from_list(&mut inventory, selector).map(|name| [name].into())
+        });
         if nodes.is_none() && may_match_nothing(selector) {
             continue;
         }
@@ -189,30 +192,31 @@ pub(crate) fn exclude(
             nodes: nodes.into_iter().collect(),
         });
     }
-    gaps::add_derived_gaps(&mut inventory);
+    gaps::add_gaps_derived_from_inventory(&mut inventory);
     Ok((inventory, excluded))
 }
 
-/// Removes the gaps that are derived from the inventory, so that they can be derived again.
-fn drop_derived_gaps(inventory: &mut Inventory) {
-    let derived = gaps::derive_gaps(inventory);
+/// Removes the entries of missing data that follow from the inventory itself, so that they can be computed again after a
+/// change. Those of failed reads stay.
+fn drop_gaps_derived_from_inventory(inventory: &mut Inventory) {
+    let derived = gaps::derive_gaps_from_inventory(inventory);
     inventory
         .gaps
         .retain(|gap| !derived.iter().any(|derived| derived.reason == gap.reason));
 }
 
-/// The names of the changed nodes; `None` if nothing matches.
+/// The names of the nodes that an `--assume` or an `--exclude` changed; `None` if its selector matches nothing.
 pub(super) type ChangedNodes = Option<BTreeSet<String>>;
 
-/// Changes the nodes that match a selector. Virtual nodes are not judged and never match.
-fn change_nodes(
+/// Applies `change` to the nodes that match a selector, and returns their names. Virtual nodes are skipped; it is an
+/// error if only such nodes match.
+fn change_selected_nodes(
     inventory: &mut Inventory,
     selector: &NodeSelector,
     mut change: impl FnMut(&mut Node),
 ) -> Result<ChangedNodes, AssumeError> {
     let (mut touched, mut is_any) = (BTreeSet::new(), false);
-    let is_unpooled =
-        matches!(selector, NodeSelector::Pool(name) if name == name_for_no_pool(&inventory.nodes));
+    let is_unpooled = matches!(selector, NodeSelector::Pool(name) if name == pool_name_for_unpooled_nodes(&inventory.nodes));
     let whole = match selector {
         NodeSelector::Node(name) => full_node_name(&inventory.nodes, name).map(str::to_owned),
         _ => None,
@@ -245,7 +249,7 @@ pub(super) fn no_match_error(inventory: &Inventory, selector: &NodeSelector) -> 
 }
 
 /// The end of an error message that lists the first pools by name, and counts the others.
-fn describe_pools(pools: &[String]) -> String {
+fn pool_list_for_error_message(pools: &[String]) -> String {
     if pools.is_empty() {
         return "it has no node".to_owned();
     }
@@ -267,15 +271,15 @@ fn describe_pools(pools: &[String]) -> String {
     format!("the pools are {}{more}", names.join(", "))
 }
 
-fn assume_nodes(
+fn assume_minor_on_selected_nodes(
     inventory: &mut Inventory,
     selector: &NodeSelector,
     minor: Minor,
 ) -> Result<ChangedNodes, AssumeError> {
-    let touched = change_nodes(inventory, selector, |node| {
+    let touched = change_selected_nodes(inventory, selector, |node| {
         set_kubelet_minor(node, minor);
         for proxy in &mut node.proxies {
-            if proxy.unit == ProxyUnit::Static {
+            if proxy.unit == ProxyUpgradeUnit::Static {
                 set_proxy_minor(proxy, minor);
             }
         }
@@ -289,18 +293,18 @@ fn assume_nodes(
             instance.from = InstanceSource::ServerNode;
         }
     }
-    remove_assumed_proxies_from_unread(inventory);
+    remove_assumed_proxies_from_unread_pods(inventory);
     Ok(Some(touched))
 }
 
-fn assume_component(inventory: &mut Inventory, component: Component, minor: Minor) -> ChangedNodes {
+fn assume_minor_for_component(inventory: &mut Inventory, component: Component, minor: Minor) -> ChangedNodes {
     let touched = match component {
         Component::Kubelet => {
             let nodes = inventory
                 .nodes
                 .iter_mut()
                 .filter(|node| node.virtual_node.is_none());
-            collect_changed_nodes(nodes.map(|node| {
+            node_names_if_anything_changed(nodes.map(|node| {
                 set_kubelet_minor(node, minor);
                 Some(node.name.clone())
             }))
@@ -311,20 +315,21 @@ fn assume_component(inventory: &mut Inventory, component: Component, minor: Mino
                 .iter_mut()
                 .filter(|node| node.virtual_node.is_none())
                 .flat_map(|node| &mut node.proxies);
-            let touched = collect_changed_nodes(paired.chain(&mut inventory.stray_proxies).map(|proxy| {
-                set_proxy_minor(proxy, minor);
-                proxy.node.clone()
-            }));
-            remove_assumed_proxies_from_unread(inventory);
+            let touched =
+                node_names_if_anything_changed(paired.chain(&mut inventory.stray_proxies).map(|proxy| {
+                    set_proxy_minor(proxy, minor);
+                    proxy.node.clone()
+                }));
+            remove_assumed_proxies_from_unread_pods(inventory);
             touched
         }
         Component::Kubectl => inventory.kubectl.is_some().then(|| {
             inventory.kubectl = Some(Version::of_minor(minor));
             BTreeSet::new()
         }),
-        Component::KubeApiserver => Some(assume_apiservers(inventory, minor)),
+        Component::KubeApiserver => Some(assume_apiserver_minor_returning_nodes(inventory, minor)),
         Component::KubeControllerManager | Component::KubeScheduler | Component::CloudControllerManager => {
-            assume_instances(inventory, component, minor)
+            assume_minor_for_instances(inventory, component, minor)
         }
     };
     if touched.is_some() {
@@ -333,9 +338,10 @@ fn assume_component(inventory: &mut Inventory, component: Component, minor: Mino
     touched
 }
 
-/// Changes every apiserver, and adds one if none is known, so that this selector always matches.
-fn assume_apiservers(inventory: &mut Inventory, minor: Minor) -> BTreeSet<String> {
-    let touched = assume_instances(inventory, Component::KubeApiserver, minor);
+/// Applies `--assume kube-apiserver=MINOR`, and returns the names of the kube-apiservers' nodes. If no kube-apiserver is
+/// known, one is added, so that this selector always matches.
+fn assume_apiserver_minor_returning_nodes(inventory: &mut Inventory, minor: Minor) -> BTreeSet<String> {
+    let touched = assume_minor_for_instances(inventory, Component::KubeApiserver, minor);
     let touched = touched.unwrap_or_else(|| {
         inventory.instances.push(Instance {
             component: Component::KubeApiserver,
@@ -361,12 +367,12 @@ fn assume_apiservers(inventory: &mut Inventory, minor: Minor) -> BTreeSet<String
     touched
 }
 
-fn assume_instances(inventory: &mut Inventory, component: Component, minor: Minor) -> ChangedNodes {
+fn assume_minor_for_instances(inventory: &mut Inventory, component: Component, minor: Minor) -> ChangedNodes {
     let instances = inventory
         .instances
         .iter_mut()
         .filter(|instance| instance.component == component);
-    let touched = collect_changed_nodes(instances.map(|instance| {
+    let touched = node_names_if_anything_changed(instances.map(|instance| {
         // An instance from `/version` is named by the version in the answer, which no longer applies.
         if matches!(instance.from, InstanceSource::Version | InstanceSource::Given)
             && instance.image.is_none()
@@ -382,9 +388,12 @@ fn assume_instances(inventory: &mut Inventory, component: Component, minor: Mino
     touched
 }
 
-/// The names of the changed nodes; `None` if nothing matches.
-fn collect_changed_nodes(node_of_each_match: impl Iterator<Item = Option<String>>) -> ChangedNodes {
-    let mut node_of_each_match = node_of_each_match.peekable();
+/// Collects the node names of the changed kubelets, kube-proxies or control plane instances, skipping those without a
+/// node. `None` if nothing was changed.
+fn node_names_if_anything_changed(
+    node_of_each_changed_item: impl Iterator<Item = Option<String>>,
+) -> ChangedNodes {
+    let mut node_of_each_match = node_of_each_changed_item.peekable();
     node_of_each_match.peek()?;
     Some(node_of_each_match.flatten().collect())
 }
@@ -406,9 +415,9 @@ fn set_instance_minor(instance: &mut Instance, minor: Minor) {
     instance.judged = true;
 }
 
-/// Removes kube-proxies with an assumed version from the unread ones. Pods that have ended stay, because nothing runs
-/// there.
-fn remove_assumed_proxies_from_unread(inventory: &mut Inventory) {
+/// Removes the kube-proxies that got a version from `--assume` or a simulated upgrade from the list of pods with an
+/// unknown version. Pods that have ended stay, because nothing runs there.
+fn remove_assumed_proxies_from_unread_pods(inventory: &mut Inventory) {
     let read: BTreeSet<(&str, Option<&str>)> = inventory
         .nodes
         .iter()
@@ -425,7 +434,7 @@ fn remove_assumed_proxies_from_unread(inventory: &mut Inventory) {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Move<'a> {
+pub(crate) enum SimulatedUpgrade<'a> {
     /// An upgrade of all instances of a control-plane component.
     Component(Component, Minor),
     /// An upgrade of nodes, with their kubelets and static kube-proxies.
@@ -435,43 +444,48 @@ pub(crate) enum Move<'a> {
 }
 
 /// Returns the inventory as it would be after these upgrades, applied in their order.
-pub(crate) fn after_upgrades<'a>(
+pub(crate) fn inventory_after_upgrades<'a>(
     mut inventory: Inventory,
-    moves: impl IntoIterator<Item = Move<'a>>,
+    upgrades: impl IntoIterator<Item = SimulatedUpgrade<'a>>,
 ) -> Inventory {
-    drop_derived_gaps(&mut inventory);
-    for one in moves {
+    drop_gaps_derived_from_inventory(&mut inventory);
+    for one in upgrades {
         match one {
-            Move::Component(component, minor) => {
-                assume_component(&mut inventory, component, minor);
+            SimulatedUpgrade::Component(component, minor) => {
+                assume_minor_for_component(&mut inventory, component, minor);
             }
-            Move::Nodes(names, minor) => upgrade_nodes(&mut inventory, names, minor),
-            Move::Workloads(moved, minor) => upgrade_workloads(&mut inventory, moved, minor),
+            SimulatedUpgrade::Nodes(names, minor) => simulate_node_upgrade(&mut inventory, names, minor),
+            SimulatedUpgrade::Workloads(moved, minor) => {
+                simulate_proxy_workload_upgrade(&mut inventory, moved, minor);
+            }
         }
     }
-    remove_assumed_proxies_from_unread(&mut inventory);
+    remove_assumed_proxies_from_unread_pods(&mut inventory);
     component::sort_instances(&mut inventory.instances);
     inventory.instances.dedup();
-    gaps::add_derived_gaps(&mut inventory);
+    gaps::add_gaps_derived_from_inventory(&mut inventory);
     inventory
 }
 
-fn upgrade_nodes(inventory: &mut Inventory, names: &[String], minor: Minor) {
+fn simulate_node_upgrade(inventory: &mut Inventory, names: &[String], minor: Minor) {
     let names: BTreeSet<&String> = names.iter().collect();
     for node in (inventory.nodes.iter_mut()).filter(|node| names.contains(&node.name)) {
         set_kubelet_minor(node, minor);
         let statics = node.proxies.iter_mut();
-        for proxy in statics.filter(|proxy| proxy.unit == ProxyUnit::Static) {
+        for proxy in statics.filter(|proxy| proxy.unit == ProxyUpgradeUnit::Static) {
             set_proxy_minor(proxy, minor);
         }
     }
 }
 
-fn upgrade_workloads(inventory: &mut Inventory, moved: &[Workload], minor: Minor) {
+fn simulate_proxy_workload_upgrade(inventory: &mut Inventory, upgraded_workloads: &[Workload], minor: Minor) {
     let judged = inventory.nodes.iter_mut().filter(|node| node.is_judged());
     let proxies = judged.flat_map(|node| &mut node.proxies);
     for proxy in proxies.chain(&mut inventory.stray_proxies) {
-        if proxy.workload().is_some_and(|own| moved.contains(&own)) {
+        if proxy
+            .workload()
+            .is_some_and(|own| upgraded_workloads.contains(&own))
+        {
             set_proxy_minor(proxy, minor);
         }
     }

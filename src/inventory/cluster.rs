@@ -5,40 +5,41 @@ use std::sync::Arc;
 use foldhash::HashSet;
 
 use super::component::{Component, Instance};
-use super::details::Details;
+use super::details::PodAndOperatorDetails;
 use super::extras::Extras;
 use super::gap::{Gap, UnreadPod};
-use super::node::{KubeProxy, Node, Standing};
+use super::node::{KubeProxy, Node, NodeStanding};
 use super::observed::{Connections, Origin};
 use super::platform::{Detected, Platform};
 use super::read_gap::Resource;
 use super::version::{Minor, Version};
-use crate::platforms::{CloudManager, Product, Spec, Upgraders};
+use crate::platforms::{CloudManagerChoice, DetectedProduct, PlatformSpec, UpgradersOfNode};
 
-/// Everything that was read of one cluster.
+/// One cluster as the skew policy sees it: its components and nodes with their versions, and what could not be read.
 #[derive(Clone, Debug, Default)]
 pub struct Inventory {
     pub origin: Origin,
-    /// The namespace of `-n`, if a hosted control plane is judged.
+    /// The namespace of `-n`, if the run checks a control plane that runs as pods in that namespace of another cluster.
     pub hosted: Option<String>,
     /// The server's version as text: from `/version`, a dump's `kubectl version`, or `--server-version`.
     pub server_version: Option<String>,
     /// kube-apiservers, controller-managers, schedulers and cloud-controller-managers, sorted by component, name and
-    /// node. Instances with an unread version are included.
+    /// node. Those with an unknown version are included.
     pub instances: Vec<Instance>,
     /// Every node, sorted by name.
     pub nodes: Vec<Node>,
-    /// kube-proxies without a node, or on a node that is not listed. They are judged against the apiservers, but not
-    /// paired with a kubelet.
+    /// kube-proxies without a node, or on a node that the list of Nodes lacks. They are compared with the
+    /// kube-apiservers, but not with a kubelet.
     pub stray_proxies: Vec<KubeProxy>,
     /// The parts of the cluster that were not assessed, each with its reason.
     pub gaps: Vec<Gap>,
     /// The failed reads of DaemonSets and their pods that hide nothing from a report. `kubectl skew wait` may still need
     /// them.
     pub harmless_gaps: Vec<Gap>,
-    /// Component pods that are not judged, with the reason, so that no object is lost.
-    pub set_aside: Vec<SetAside>,
-    /// Component pods with an unread version, sorted. The gaps that name them are derived from this list.
+    /// Component pods whose version does not count, such as ended ones, each with the reason, so that no object is lost.
+    pub set_aside: Vec<SetAsidePod>,
+    /// Component pods whose version could not be read, sorted. The entries of `gaps` that name them are computed from
+    /// this list.
     pub unread: Vec<UnreadPod>,
     /// Whether a dump contains OpenShift's control plane but not its ClusterOperators, so the versions of
     /// controller-manager and scheduler are unknown.
@@ -53,23 +54,27 @@ pub struct Inventory {
     pub compatibility_reported_by: Vec<Minor>,
     /// The version of the local kubectl, if known.
     pub kubectl: Option<Version>,
-    /// The platform whose skew limits apply, if it has its own.
+    /// The detected distribution, whose own skew limits apply if it has any. A tool that only upgrades clusters, such as
+    /// kubeadm, is not a distribution.
     pub distribution: Option<Detected>,
     /// The platform that upgrades the control plane.
     pub platform: Option<Detected>,
-    pub product: Product,
-    pub cloud_manager: CloudManager,
-    pub details: Arc<Details>,
+    pub product: DetectedProduct,
+    pub cloud_manager: CloudManagerChoice,
+    pub details: Arc<PodAndOperatorDetails>,
     pub extras: Arc<Extras>,
 }
 
 impl Inventory {
-    /// Fills in the facts about each node that depend on the whole cluster. Reading ends with this, and no assumption
-    /// changes them.
+    /// Fills in the facts that depend on the whole cluster, such as which nodes host the control plane and what upgrades
+    /// each node. Reading ends with this, and `--assume` does not change them.
     #[must_use]
     pub fn settled(mut self) -> Self {
-        self.cloud_manager = CloudManager::of(&self);
-        let (platform, local) = (Spec::of(&self), Spec::local(&self));
+        self.cloud_manager = CloudManagerChoice::detect(&self);
+        let (platform, local) = (
+            PlatformSpec::that_upgrades_control_plane(&self),
+            PlatformSpec::of_local_cluster(&self),
+        );
         // AKS keeps the Nodes that it has deallocated. Elsewhere, a machine that is switched off is a fault.
         let mut detected = self.distribution.iter().chain(&self.platform);
         let deallocates = detected.any(|it| it.platform == Platform::Aks);
@@ -87,15 +92,15 @@ impl Inventory {
                 || roles_count && (node.has_etcd_role() || node.binding.is_some())
                 || is_real && hosts.contains(&node.name);
             node.standing = if is_server {
-                Standing::Server
+                NodeStanding::Server
             } else if node.machine.is_being_removed {
-                Standing::Removed
+                NodeStanding::Removed
             } else if deallocates && node.machine.is_shut_down {
-                Standing::Stopped
+                NodeStanding::Stopped
             } else {
-                Standing::Worker
+                NodeStanding::Worker
             };
-            node.upgraders = Upgraders::of(node, platform, local);
+            node.upgraders = UpgradersOfNode::of(node, platform, local);
         }
         self
     }
@@ -110,13 +115,18 @@ impl Inventory {
                 .any(|proxy| proxy.version.is_some())
     }
 
-    /// Clears [`KubeProxy::starting`] wherever `should_ignore` returns true. It is given whether the node is leaving,
-    /// and the minor that is starting.
-    pub(crate) fn ignore_starting_proxies(&mut self, should_ignore: impl Fn(bool, Minor) -> bool) {
+    /// Forgets the version that a kube-proxy is about to run ([`KubeProxy::starting`]) wherever the callback returns
+    /// true. Its arguments are whether the node is being removed or stopped, and the minor of that version.
+    pub(crate) fn clear_starting_proxy_versions(
+        &mut self,
+        should_clear_for_leaving_and_minor: impl Fn(bool, Minor) -> bool,
+    ) {
         for node in &mut self.nodes {
-            let is_leaving = node.is_leaving();
+            let is_leaving = node.is_being_removed_or_stopped();
             for proxy in &mut node.proxies {
-                proxy.starting.take_if(|it| should_ignore(is_leaving, it.minor()));
+                proxy
+                    .starting
+                    .take_if(|it| should_clear_for_leaving_and_minor(is_leaving, it.minor()));
             }
         }
     }
@@ -133,20 +143,23 @@ impl Inventory {
     }
 
     /// Whether a provider runs the control plane.
-    pub(crate) fn is_managed(&self) -> bool {
-        let platform = Spec::of(self);
-        platform.is_managed || platform.may_be_managed && !self.nodes.iter().any(Node::is_server)
+    pub(crate) fn has_managed_control_plane(&self) -> bool {
+        let platform = PlatformSpec::that_upgrades_control_plane(self);
+        platform.is_managed
+            || platform.may_be_managed && !self.nodes.iter().any(Node::is_control_plane_or_etcd_host)
     }
 
     /// Whether some objects of that resource may not have been read. If so, a missing object proves nothing.
-    pub(crate) fn may_have_unread(&self, resource: Resource) -> bool {
-        self.gaps.iter().any(|gap| gap.reason.may_have_unread(resource))
+    pub(crate) fn may_lack_objects_of(&self, resource: Resource) -> bool {
+        self.gaps
+            .iter()
+            .any(|gap| gap.reason.may_lack_objects_of(resource))
     }
 }
 
-/// A component pod that is not judged, with the reason.
+/// A component pod whose version does not count for the skew check, with the reason.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct SetAside {
+pub struct SetAsidePod {
     pub component: Component,
     pub pod: String,
     /// The node in the pod's spec. Even a failed kube-proxy shows that its node should have one.
@@ -154,7 +167,7 @@ pub struct SetAside {
     pub why: WhySetAside,
 }
 
-/// Why a component pod is not judged.
+/// Why the version of a component pod does not count for the skew check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WhySetAside {
     /// The pod is on a virtual node.
@@ -163,7 +176,7 @@ pub enum WhySetAside {
     Ended,
     /// The pod is Pending without a node.
     Unscheduled,
-    /// The ClusterOperator of the pod's component reports the version.
+    /// The ClusterOperator of the pod's component reports the version, which is used instead of the pod's.
     OperatorReports,
     /// The pod is being deleted, and its replacement already runs on the node.
     Replaced,

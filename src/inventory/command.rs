@@ -8,19 +8,19 @@ const IDLE: [&str; 3] = ["sleep", "pause", "true"];
 
 const SHELLS: [&str; 6] = ["sh", "ash", "bash", "dash", "ksh", "zsh"];
 
-/// The words of a shell script that can come before the program of a command.
+/// The shell keywords and wrappers that can come before the name of the program in a command.
 const BEFORE_PROGRAM: [&str; 13] = [
     "!", "{", "do", "elif", "else", "env", "exec", "if", "nohup", "sudo", "then", "until", "while",
 ];
 
-/// The commands of a shell that run a file or a text.
+/// The shell builtins that run a file or a string as further commands.
 const RUN_OTHERS: [&str; 3] = [".", "eval", "source"];
 
-/// The directories of an image's ordinary tools.
+/// The directories of standard tools in a container image. A program elsewhere may be a wrapper that starts a component.
 const TOOL_DIRECTORIES: [&str; 4] = ["/bin", "/sbin", "/usr/bin", "/usr/sbin"];
 
-/// Whether a text names kube-proxy or a cloud-controller-manager. The program of a manager has a prefix for its cloud,
-/// and its flags begin with `--cloud-provider`.
+/// Whether a command line mentions `component`. For a cloud-controller-manager, whose program has a prefix for its cloud,
+/// `cloud-controller` or the `cloud-provider` of its flags is enough.
 pub(crate) fn mentions_component(text: &[u8], component: Component) -> bool {
     let words: &[&str] = match component {
         Component::CloudControllerManager => &["cloud-controller", "cloud-provider"],
@@ -30,14 +30,14 @@ pub(crate) fn mentions_component(text: &[u8], component: Component) -> bool {
 }
 
 /// Whether these arguments, `command` followed by `args`, clearly run something else than the component.
-pub(super) fn runs_something_else(arguments: &[String], component: Component) -> bool {
+pub(super) fn runs_other_program_than(arguments: &[String], component: Component) -> bool {
     let Some((program, rest)) = arguments.split_first() else {
         return false;
     };
     let program = file_name(program);
     IDLE.contains(&program)
         || SHELLS.contains(&program)
-            && inline_script(rest).is_some_and(|script| !has_opaque_command(script))
+            && inline_shell_script(rest).is_some_and(|script| !may_start_unknown_program(script))
             && !rest.iter().any(|it| mentions_component(it.as_bytes(), component))
 }
 
@@ -46,7 +46,7 @@ fn file_name(path: &str) -> &str {
 }
 
 /// The script among the arguments of a shell; `None` if the shell runs a file.
-fn inline_script(arguments: &[String]) -> Option<&str> {
+fn inline_shell_script(arguments: &[String]) -> Option<&str> {
     let mut has_script = false;
     let mut arguments = arguments.iter();
     while let Some(argument) = arguments.next() {
@@ -66,7 +66,7 @@ fn inline_script(arguments: &[String]) -> Option<&str> {
 }
 
 /// Whether a script has a command that does not show what it starts: a variable, a script file, or a wrapper.
-fn has_opaque_command(script: &str) -> bool {
+fn may_start_unknown_program(script: &str) -> bool {
     let is_program = |word: &&str| {
         !BEFORE_PROGRAM.contains(word) && !word.contains('=') && !word.starts_with(['-', '<', '>'])
     };
@@ -94,7 +94,7 @@ mod tests {
 
     fn is_other_program(arguments: &[&str], component: Component) -> bool {
         let arguments: Vec<String> = arguments.iter().map(|it| (*it).to_owned()).collect();
-        runs_something_else(&arguments, component)
+        runs_other_program_than(&arguments, component)
     }
 
     #[test]

@@ -67,7 +67,8 @@ impl Component {
         Self::ALL.into_iter().find(|component| component.name() == name)
     }
 
-    /// Whether this component is upgraded after the apiservers in a control plane upgrade.
+    /// Whether this is kube-controller-manager, kube-scheduler or cloud-controller-manager, which are upgraded after the
+    /// kube-apiservers.
     pub fn is_manager(self) -> bool {
         Self::MANAGERS.contains(&self)
     }
@@ -86,15 +87,15 @@ pub struct Instance {
     /// The name of the instance: that of its pod or its server node, or the version in its answer to `/version`.
     pub name: String,
     pub node: Option<String>,
-    /// The version of the instance's binary; `None` if it is unread or not a version of Kubernetes.
+    /// The version of the instance's binary; `None` if it could not be read or is not a version of Kubernetes.
     pub version: Option<Version>,
     /// The minor that the instance emulates, if it is known and differs from the binary's.
     pub emulated: Option<Minor>,
     pub from: InstanceSource,
     /// The image in the pod's spec.
     pub image: Option<String>,
-    /// Whether the policy judges this instance: `false` for a cloud-controller-manager with its own version numbers, and
-    /// for an instance with an unread version.
+    /// Whether the skew rules apply to this instance: `false` for a cloud-controller-manager with its own version
+    /// numbers, and for an instance with an unknown version.
     pub judged: bool,
 }
 
@@ -104,7 +105,7 @@ impl Instance {
         self.from == InstanceSource::Pod || self.image.is_some()
     }
 
-    /// The minor that the policy judges: the emulated one, else that of the binary.
+    /// The minor that the skew policy is applied to: the one that the instance emulates, else that of its binary.
     pub fn effective(&self) -> Option<Minor> {
         self.emulated
             .or_else(|| self.version.as_ref().map(Version::minor))
@@ -178,18 +179,21 @@ const OPENSHIFT_NAMESPACES: [(&str, Component); 4] = [
     (OPENSHIFT_PROXY_NAMESPACE, Component::KubeProxy),
 ];
 
-/// A DaemonSet of a component outside the component namespaces.
+/// A DaemonSet that runs kube-proxy or a cloud-controller-manager outside kube-system and OpenShift's component
+/// namespaces.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub struct Outside {
+pub struct DaemonSetOutsideKubeSystem {
     pub namespace: CompactString,
     pub name: CompactString,
 }
 
-impl Outside {
-    /// The DaemonSet that owns a pod outside the component namespaces; `None` for any other pod.
-    pub(super) fn of(pod: &Meta, hosted_namespace: Option<&str>) -> Option<Self> {
+impl DaemonSetOutsideKubeSystem {
+    /// The DaemonSet that owns this pod, if the pod is outside kube-system and OpenShift's component namespaces; `None`
+    /// for any other pod, and always if a hosted control plane is checked.
+    pub(super) fn owning_pod(pod: &Meta, hosted_namespace: Option<&str>) -> Option<Self> {
         let (namespace, owner) = (pod.namespace.as_deref()?, pod.owner.as_ref()?);
-        (Namespace::of(Some(namespace), hosted_namespace) == Namespace::Outside && owner.kind == "DaemonSet")
+        (NamespaceKind::of(Some(namespace), hosted_namespace) == NamespaceKind::Outside
+            && owner.kind == "DaemonSet")
             .then(|| Self {
                 namespace: namespace.into(),
                 name: owner.name.clone(),
@@ -197,22 +201,23 @@ impl Outside {
     }
 }
 
-/// Which components run in a namespace.
+/// The kind of a namespace, which decides the components that its pods may run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Namespace {
+pub(super) enum NamespaceKind {
     /// kube-system, which has the cluster's own components.
     System,
     /// The namespace of the hosted control plane that `-n` names.
     Hosted,
     /// A namespace in which OpenShift runs this one component.
     OpenShift(Component),
-    /// Any other namespace of the cluster. A DaemonSet there may run an add-on, and any other pod may be another cluster's.
+    /// Any other namespace of the cluster. A DaemonSet there may run kube-proxy or a cloud-controller-manager; any other
+    /// pod may belong to another cluster.
     Outside,
-    /// Any namespace other than the one that `-n` names, if a hosted control plane is judged.
+    /// Any namespace other than the one that `-n` names, if the run checks the hosted control plane in that one.
     Elsewhere,
 }
 
-impl Namespace {
+impl NamespaceKind {
     pub(super) fn of(namespace: Option<&str>, hosted_namespace: Option<&str>) -> Self {
         match (
             namespace.filter(|namespace| !namespace.is_empty()),
@@ -230,25 +235,29 @@ impl Namespace {
     }
 }
 
-/// Whether components of the judged cluster run in that namespace.
+/// Whether components of the checked cluster run in that namespace: kube-system or one of OpenShift's, or only
+/// `hosted_namespace` (from `-n`) if that is given.
 pub(crate) fn is_component_namespace(namespace: Option<&str>, hosted_namespace: Option<&str>) -> bool {
     !matches!(
-        Namespace::of(namespace, hosted_namespace),
-        Namespace::Outside | Namespace::Elsewhere
+        NamespaceKind::of(namespace, hosted_namespace),
+        NamespaceKind::Outside | NamespaceKind::Elsewhere
     )
 }
 
-/// Whether a pod in that namespace proves that the component pods were read. OpenShift's kube-proxies run in a separate
-/// namespace and prove nothing about its control plane.
-pub(super) fn proves_component_pods_were_read(
+/// Whether finding a pod in that namespace proves that the input includes the control plane's pods. OpenShift's
+/// kube-proxies run in a separate namespace and prove nothing about its control plane.
+pub(super) fn pod_in_namespace_proves_control_plane_read(
     namespace: Option<&str>,
     hosted_namespace: Option<&str>,
 ) -> bool {
     is_component_namespace(namespace, hosted_namespace)
-        && Namespace::of(namespace, hosted_namespace) != Namespace::OpenShift(Component::KubeProxy)
+        && NamespaceKind::of(namespace, hosted_namespace) != NamespaceKind::OpenShift(Component::KubeProxy)
 }
 
 /// Whether that namespace contains a part of OpenShift's own control plane.
-pub(super) fn is_openshift_control_plane(namespace: Option<&str>, hosted_namespace: Option<&str>) -> bool {
-    matches!(Namespace::of(namespace, hosted_namespace), Namespace::OpenShift(component) if component != Component::KubeProxy)
+pub(super) fn is_openshift_control_plane_namespace(
+    namespace: Option<&str>,
+    hosted_namespace: Option<&str>,
+) -> bool {
+    matches!(NamespaceKind::of(namespace, hosted_namespace), NamespaceKind::OpenShift(component) if component != Component::KubeProxy)
 }

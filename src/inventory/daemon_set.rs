@@ -4,14 +4,15 @@
 use serde::{Deserialize, Serialize};
 
 use super::component::Component;
-use super::component_pod::add_on_of;
+use super::component_pod::proxy_or_cloud_manager_run_by;
 use super::gap::{Gap, GapReason};
-use super::health::NotRunning;
+use super::health::NotRunningStatus;
 use super::observed::{ContainerStatus, Meta, Observed, ObservedContainer, ObservedPod, Owner};
 use super::read_gap::{ReadGap, Resource};
 use super::{Inventory, ReadOptions};
 
-/// The start of the name of a [stand-in](stand_in_pods_of_unread_daemon_sets). The name of a pod has no slash.
+/// The start of the name of a [placeholder pod](placeholder_pods_of_unread_daemon_sets), which represents a DaemonSet whose
+/// pods could not be read. The name of a real pod has no slash.
 const STAND_IN_PREFIX: &str = "daemonset/";
 
 /// A DaemonSet whose template runs a component. `save` stores it unchanged.
@@ -19,7 +20,8 @@ const STAND_IN_PREFIX: &str = "daemonset/";
 pub struct DaemonSet {
     pub namespace: String,
     pub name: String,
-    /// The containers of the DaemonSet's template that run a component, with only the arguments that are read.
+    /// The containers of the DaemonSet's template that run a component. Arguments that this program does not need are
+    /// left out.
     pub containers: Vec<ObservedContainer>,
     pub rollout: Rollout,
 }
@@ -40,7 +42,9 @@ pub enum Rollout {
 
 impl DaemonSet {
     pub(crate) fn runs(&self, component: Component) -> bool {
-        self.containers.iter().any(|it| add_on_of(it) == Some(component))
+        self.containers
+            .iter()
+            .any(|it| proxy_or_cloud_manager_run_by(it) == Some(component))
     }
 
     /// The component that the DaemonSet runs; `None` if it runs none or several.
@@ -54,10 +58,10 @@ impl DaemonSet {
         matches!(self.rollout, Rollout::Updated | Rollout::Ready)
     }
 
-    fn stand_in_pod(&self) -> ObservedPod {
+    fn placeholder_pod_from_template(&self) -> ObservedPod {
         let status = |container: &ObservedContainer| ContainerStatus {
             name: container.name.clone(),
-            not_running: (self.rollout != Rollout::Ready).then(|| NotRunning::new("")),
+            not_running: (self.rollout != Rollout::Ready).then(|| NotRunningStatus::new("")),
             ..ContainerStatus::default()
         };
         ObservedPod {
@@ -74,44 +78,48 @@ impl DaemonSet {
     }
 }
 
-/// Makes a stand-in pod, without a node, from the template of each updated DaemonSet whose pods were not read. Its name
-/// is `daemonset/NAME`.
-pub(super) fn stand_in_pods_of_unread_daemon_sets(gaps: &[ReadGap]) -> Vec<ObservedPod> {
-    let unread = gaps.iter().filter_map(ReadGap::daemon_set);
+/// Makes a placeholder pod, without a node, from the template of each fully updated DaemonSet whose pods could not be
+/// read. Its name is `daemonset/NAME`.
+pub(super) fn placeholder_pods_of_unread_daemon_sets(gaps: &[ReadGap]) -> Vec<ObservedPod> {
+    let unread = gaps.iter().filter_map(ReadGap::daemon_set_with_unread_pods);
     unread
         .filter(|it| it.are_all_pods_updated())
-        .map(DaemonSet::stand_in_pod)
+        .map(DaemonSet::placeholder_pod_from_template)
         .collect()
 }
 
-/// The `KIND/NAME` by which kubectl finds a pod, or the DaemonSet of a [stand-in](stand_in_pods_of_unread_daemon_sets).
-pub(crate) fn kind_and_name_for_kubectl(name: &str) -> String {
-    if name.starts_with(STAND_IN_PREFIX) {
-        name.to_owned()
+/// The `KIND/NAME` for a kubectl command: `pod/NAME`, or `daemonset/NAME` for a
+/// [placeholder](placeholder_pods_of_unread_daemon_sets) that represents a DaemonSet whose pods could not be read.
+pub(crate) fn kind_and_name_for_kubectl(pod_name: &str) -> String {
+    if pod_name.starts_with(STAND_IN_PREFIX) {
+        pod_name.to_owned()
     } else {
-        format!("pod/{name}")
+        format!("pod/{pod_name}")
     }
 }
 
-/// Moves the gaps that hide nothing from a report to [`Inventory::harmless_gaps`]. `has_proxies_everywhere` is true if
-/// each node has a kube-proxy in kube-system, so that no other would count.
-pub(super) fn set_aside_harmless_gaps(inventory: &mut Inventory, has_proxies_everywhere: bool) {
-    let (is_hosted, is_managed) = (inventory.hosted.is_some(), inventory.is_managed());
+/// Moves the failed reads of DaemonSets and their pods that cannot change a report to [`Inventory::harmless_gaps`]. If
+/// `every_node_has_kube_system_proxy`, a kube-proxy in another namespace would not count anyway.
+pub(super) fn set_aside_harmless_daemon_set_gaps(
+    inventory: &mut Inventory,
+    every_node_has_kube_system_proxy: bool,
+) {
+    let (is_hosted, is_managed) = (inventory.hosted.is_some(), inventory.has_managed_control_plane());
     let is_harmless = |gap: &mut Gap| match &gap.reason {
         GapReason::Read(ReadGap::DaemonSetPods { daemon_set, .. }) => {
             is_hosted
                 || daemon_set.are_all_pods_updated()
-                || has_proxies_everywhere && daemon_set.component() == Some(Component::KubeProxy)
+                || every_node_has_kube_system_proxy && daemon_set.component() == Some(Component::KubeProxy)
         }
         // A provider runs the cloud-controller-manager itself, and its kube-proxy in kube-system.
-        GapReason::Read(gap) => gap.may_lack(Resource::DaemonSets) && (is_hosted || is_managed),
+        GapReason::Read(gap) => gap.may_lack_any_object_of(Resource::DaemonSets) && (is_hosted || is_managed),
         _ => false,
     };
     inventory.harmless_gaps = inventory.gaps.extract_if(.., is_harmless).collect();
 }
 
-/// The gaps of all reads, without those that hide nothing from a report.
-pub(crate) fn reported_gaps(observed: &Observed) -> Vec<ReadGap> {
+/// All failed or incomplete reads, except those of DaemonSets and their pods that cannot change a report.
+pub(crate) fn read_gaps_that_affect_report(observed: &Observed) -> Vec<ReadGap> {
     let mut gaps = observed.unread();
     if gaps.iter().any(ReadGap::is_about_daemon_sets) {
         let harmless = super::read(observed.clone(), &ReadOptions::default()).harmless_gaps;

@@ -6,64 +6,77 @@ use std::collections::BTreeMap;
 use compact_str::CompactString;
 use foldhash::{HashMap, HashSet};
 
-use super::component::{Component, Instance, Outside};
-use super::component_pod::Claim;
-use super::health::{OperatorState, Unwell, UnwellOperator};
+use super::component::{Component, DaemonSetOutsideKubeSystem, Instance};
+use super::component_pod::ComponentInPod;
+use super::health::{OperatorState, UnhealthyContainer, UnhealthyOperator};
 use super::image;
 use super::observed::{
     Observed, ObservedContainer, ObservedOperator, ObservedPod, lease_liveness_by_host, non_empty,
 };
 use super::static_pods::StaticPods;
 use super::version::Minor;
-use crate::platforms::kept_argument;
+use crate::platforms::apiserver_argument_kept_by_redaction;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Details {
+pub struct PodAndOperatorDetails {
     /// The containers of components that do not run, by component and name of the pod.
-    unwell: HashMap<(Component, CompactString), Unwell>,
+    unwell: HashMap<(Component, CompactString), UnhealthyContainer>,
     /// The names of the pods that are being deleted.
     terminating: HashSet<CompactString>,
     /// The name of the kube-proxy container, by the name of its DaemonSet.
     proxy_containers: HashMap<String, String>,
     /// The DaemonSet of each cloud-controller-manager outside kube-system, by the name of its pod.
-    outside: HashMap<CompactString, Outside>,
-    /// The arguments of the kube-apiserver pods that show a variant of a platform.
+    outside: HashMap<CompactString, DaemonSetOutsideKubeSystem>,
+    /// The arguments of the kube-apiserver pods by which a variant of a platform is recognised. No other argument is
+    /// kept.
     pub(crate) apiserver_arguments: HashSet<&'static str>,
     pub(crate) static_pods: StaticPods,
-    /// The hosts that the Leases of the kube-apiservers name, and whether each has a live one.
+    /// For each host that a kube-apiserver's Lease names, whether it has a Lease that is still being renewed.
     pub(super) lease_liveness_by_host: BTreeMap<String, bool>,
     /// The states of ClusterOperators that stop an upgrade, sorted.
-    pub(crate) operators: Vec<UnwellOperator>,
+    pub(crate) operators: Vec<UnhealthyOperator>,
     /// The minor of each cluster-autoscaler that runs.
     pub(crate) autoscalers: Vec<Minor>,
 }
 
-impl Details {
-    pub(super) fn of(observed: &Observed, claimed: &[(&ObservedPod, Claim<'_>)]) -> Self {
+impl PodAndOperatorDetails {
+    pub(super) fn from_observed_cluster(
+        observed: &Observed,
+        component_pods: &[(&ObservedPod, ComponentInPod<'_>)],
+    ) -> Self {
         let hosted = non_empty(observed.hosted.as_deref());
         let pods = observed.pods.items();
         // If a hosted control plane is judged, the operators are those of the hosting cluster.
         let operators = observed.operators.items().iter().filter(|_| hosted.is_none());
-        let mut operators: Vec<_> = operators.flat_map(operator_troubles).collect();
+        let mut operators: Vec<_> = operators.flat_map(upgrade_blocking_states_of).collect();
         operators.sort();
         let terminating = pods.iter().filter(|pod| pod.meta.deleting);
-        let apiservers = claimed
+        let apiservers = component_pods
             .iter()
             .filter(|(_, claim)| claim.component == Component::KubeApiserver);
         let arguments = apiservers
             .filter_map(|(_, claim)| claim.container)
-            .flat_map(ObservedContainer::words);
+            .flat_map(ObservedContainer::argument_words);
         let managers =
-            (claimed.iter()).filter(|(_, claim)| claim.component == Component::CloudControllerManager);
-        let outside = managers
-            .filter_map(|(pod, _)| Some((pod.meta.name.as_str().into(), Outside::of(&pod.meta, hosted)?)));
+            (component_pods.iter()).filter(|(_, claim)| claim.component == Component::CloudControllerManager);
+        let outside = managers.filter_map(|(pod, _)| {
+            Some((
+                pod.meta.name.as_str().into(),
+                DaemonSetOutsideKubeSystem::owning_pod(&pod.meta, hosted)?,
+            ))
+        });
         Self {
-            apiserver_arguments: arguments.filter_map(kept_argument).collect(),
+            apiserver_arguments: arguments
+                .filter_map(apiserver_argument_kept_by_redaction)
+                .collect(),
             outside: outside.collect(),
-            unwell: claimed.iter().filter_map(unwell_entry).collect(),
+            unwell: component_pods
+                .iter()
+                .filter_map(unhealthy_container_keyed_by_pod)
+                .collect(),
             terminating: terminating.map(|pod| pod.meta.name.as_str().into()).collect(),
-            proxy_containers: proxy_container_names(pods),
-            static_pods: StaticPods::of(pods, claimed, hosted),
+            proxy_containers: proxy_container_names_by_daemon_set(pods),
+            static_pods: StaticPods::find_control_plane_and_etcd_pods(pods, component_pods, hosted),
             lease_liveness_by_host: lease_liveness_by_host(observed.leases.items()),
             operators,
             autoscalers: pods.iter().filter_map(running_autoscaler_minor).collect(),
@@ -71,11 +84,15 @@ impl Details {
     }
 
     /// The container of a component in that pod, if its status shows that it does not run.
-    pub(super) fn unwell_container(&self, component: Component, pod: &str) -> Option<&Unwell> {
+    pub(super) fn unhealthy_container(
+        &self,
+        component: Component,
+        pod_name: &str,
+    ) -> Option<&UnhealthyContainer> {
         if self.unwell.is_empty() {
             return None;
         }
-        self.unwell.get(&(component, pod.into()))
+        self.unwell.get(&(component, pod_name.into()))
     }
 
     pub(crate) fn proxy_container_name(&self, daemon_set: &str) -> &str {
@@ -85,25 +102,29 @@ impl Details {
     }
 
     /// The DaemonSet that runs this instance; `None` unless it is a cloud-controller-manager outside kube-system.
-    pub(crate) fn daemon_set_outside_kube_system(&self, instance: &Instance) -> Option<&Outside> {
+    pub(crate) fn daemon_set_outside_kube_system(
+        &self,
+        instance: &Instance,
+    ) -> Option<&DaemonSetOutsideKubeSystem> {
         self.outside.get(instance.name.as_str())
     }
 
-    pub(crate) fn is_terminating(&self, pod: &str) -> bool {
-        self.terminating.contains(pod)
+    pub(crate) fn is_pod_terminating(&self, pod_name: &str) -> bool {
+        self.terminating.contains(pod_name)
     }
 }
 
-fn proxy_container_names(pods: &[ObservedPod]) -> HashMap<String, String> {
+fn proxy_container_names_by_daemon_set(pods: &[ObservedPod]) -> HashMap<String, String> {
     let mut containers: HashMap<String, String> = HashMap::default();
     for pod in pods {
-        let owner = (pod.meta.owner.as_ref()).filter(|_| Outside::of(&pod.meta, None).is_none());
+        let owner = (pod.meta.owner.as_ref())
+            .filter(|_| DaemonSetOutsideKubeSystem::owning_pod(&pod.meta, None).is_none());
         let Some(owner) =
             owner.filter(|it| it.kind == "DaemonSet" && !containers.contains_key(it.name.as_str()))
         else {
             continue;
         };
-        let runs_it = |image: &str| image::Reference::parse(image).may_run(Component::KubeProxy);
+        let runs_it = |image: &str| image::ImageReference::parse(image).may_run(Component::KubeProxy);
         let own = pod.containers.iter();
         let own = own.filter(|container| container.image.as_deref().is_some_and(runs_it));
         if let Some(container) = own.min_by_key(|container| container.name != "kube-proxy") {
@@ -113,19 +134,28 @@ fn proxy_container_names(pods: &[ObservedPod]) -> HashMap<String, String> {
     containers
 }
 
-/// An entry of `Details::unwell`, if the component's container in this pod does not run. Sidecars are ignored.
-fn unwell_entry((pod, claim): &(&ObservedPod, Claim<'_>)) -> Option<((Component, CompactString), Unwell)> {
-    let unwell = Unwell::of(pod, claim.container?)?;
-    Some(((claim.component, pod.meta.name.as_str().into()), unwell))
+/// The component's container in this pod, if it does not run, with the component and the pod's name as its key. Sidecars
+/// are ignored.
+fn unhealthy_container_keyed_by_pod(
+    (pod, component_in_pod): &(&ObservedPod, ComponentInPod<'_>),
+) -> Option<((Component, CompactString), UnhealthyContainer)> {
+    let unwell = UnhealthyContainer::from_status_if_unhealthy(pod, component_in_pod.container?)?;
+    Some((
+        (component_in_pod.component, pod.meta.name.as_str().into()),
+        unwell,
+    ))
 }
 
-fn operator_troubles(operator: &ObservedOperator) -> impl Iterator<Item = UnwellOperator> {
-    operator.troubles.iter().map(|(state, trouble)| UnwellOperator {
-        may_be_deploying: *state == OperatorState::Unavailable && operator.progressing,
-        name: operator.meta.name.clone(),
-        state: *state,
-        trouble: trouble.clone(),
-    })
+fn upgrade_blocking_states_of(operator: &ObservedOperator) -> impl Iterator<Item = UnhealthyOperator> {
+    operator
+        .troubles
+        .iter()
+        .map(|(state, trouble)| UnhealthyOperator {
+            may_be_deploying: *state == OperatorState::Unavailable && operator.progressing,
+            name: operator.meta.name.clone(),
+            state: *state,
+            trouble: trouble.clone(),
+        })
 }
 
 fn running_autoscaler_minor(pod: &ObservedPod) -> Option<Minor> {

@@ -11,14 +11,15 @@ pub struct Extras {
     /// The controllers of k0s, sorted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) controllers: Vec<Controller>,
-    /// The budgets that keep a pod from being evicted, sorted; `None` if drains were not asked about.
+    /// The PodDisruptionBudgets that keep a pod from being evicted, sorted; `None` if the run did not check whether nodes
+    /// can be drained.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) budgets: Option<Vec<Budget>>,
-    /// How many budgets that allow no disruption were not matched with their pods. Only a saved file of an earlier
-    /// release has any.
+    /// How many PodDisruptionBudgets that allow no disruption were not matched with their pods. It is above zero only in
+    /// a file that an earlier release of this program saved.
     pub(crate) unfollowed_budgets: usize,
-    /// How many namespaces with several budgets were not searched for pods that two budgets select. Only a saved file of
-    /// an earlier release has any.
+    /// How many namespaces with several PodDisruptionBudgets were not searched for pods that two of them select. It is
+    /// above zero only in a file that an earlier release of this program saved.
     pub(crate) unlisted_namespaces: usize,
     /// The lists that could not be read, each with its first failure.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -34,7 +35,7 @@ pub(crate) enum ExtraList {
     ControlNodes,
     ControllerLeases,
     Budgets,
-    /// The pods that budgets select, in any namespace.
+    /// The pods that PodDisruptionBudgets select, in any namespace.
     BudgetPods,
 }
 
@@ -63,8 +64,8 @@ pub(crate) struct Budget {
     /// allow.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) overlaps: Vec<String>,
-    /// Whether the budget is named like that of a [`BudgetOperator`], although its selector shows that it is an ordinary
-    /// budget.
+    /// Whether the budget is named like those that Longhorn or `CloudNativePG` manage ([`BudgetOperator`]), although its
+    /// selector shows that it is an ordinary budget.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_plain: bool,
     /// Whether the disruption controller cannot count the budget's pods, so that the budget allows no disruption however
@@ -74,13 +75,14 @@ pub(crate) struct Budget {
 }
 
 impl Budget {
-    /// The operator that releases this budget by itself during a drain; `None` for an ordinary budget.
-    pub(crate) fn operator(&self) -> Option<BudgetOperator> {
-        BudgetOperator::of_name(&self.name).filter(|_| !self.is_plain && self.overlaps.is_empty())
+    /// The operator that manages this budget, and lets a drain proceed once the pod is safe to evict; `None` for an
+    /// ordinary budget.
+    pub(crate) fn operator_that_unblocks_eviction(&self) -> Option<BudgetOperator> {
+        BudgetOperator::from_budget_name(&self.name).filter(|_| !self.is_plain && self.overlaps.is_empty())
     }
 }
 
-/// An operator whose budgets always allow no disruption, until a drain has made the pod safe to evict.
+/// An operator whose PodDisruptionBudgets allow no disruption, until it has made the pod safe to evict during a drain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum BudgetOperator {
     Longhorn,
@@ -96,24 +98,24 @@ impl BudgetOperator {
         }
     }
 
-    /// The domain of the labels that this operator's budgets select.
-    pub(crate) const fn domain(self) -> &'static str {
+    /// The prefix of the label keys that this operator's PodDisruptionBudgets select, such as `longhorn.io/`.
+    pub(crate) const fn label_key_prefix(self) -> &'static str {
         match self {
             Self::Longhorn => "longhorn.io/",
             Self::CloudNativePg => "cnpg.io/",
         }
     }
 
-    pub(crate) fn of_name(budget: &str) -> Option<Self> {
+    pub(crate) fn from_budget_name(budget_name: &str) -> Option<Self> {
         [Self::Longhorn, Self::CloudNativePg]
             .into_iter()
             .find(|operator| {
                 let (start, end) = operator.name_prefix_and_suffix();
-                budget.starts_with(start) && budget.ends_with(end)
+                budget_name.starts_with(start) && budget_name.ends_with(end)
             })
     }
 
-    pub(crate) fn budget_name(self, middle_part: &str) -> String {
+    pub(crate) fn budget_name_with_prefix_and_suffix(self, middle_part: &str) -> String {
         let (start, end) = self.name_prefix_and_suffix();
         format!("{start}{middle_part}{end}")
     }

@@ -6,7 +6,7 @@ use super::component::Component;
 use super::read_gap::{ReadFault, ReadGap, Resource};
 use super::version::Minor;
 
-/// The part of the judgement that is incomplete.
+/// What missing data affects: the check of the components' versions, or that of the upgrade target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Capability {
     /// The versions of the components.
@@ -25,9 +25,9 @@ impl Capability {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Gap {
-    /// Whether the verdict is unknown because of this gap.
+    /// Whether the verdict is unknown because of this missing data.
     pub required: bool,
-    /// Whether a part of the capability was assessed anyway.
+    /// Whether some of the affected check was still possible, for example because other versions were read.
     pub partial: bool,
     pub reason: GapReason,
 }
@@ -37,17 +37,19 @@ pub struct Gap {
 pub enum GapReason {
     /// A read that failed or was incomplete.
     Read(ReadGap),
-    /// A limit of a policy file names the minor `1.{minor}`, which is what YAML makes of an unquoted `1.{minor}0`.
+    /// A skew limit in a policy file names the minor `1.{minor}`, where `1.{minor}0` was probably meant: YAML reads an
+    /// unquoted `1.30` as `1.3`.
     LostZero {
         key: String,
         minor: u16,
     },
-    /// No kube-apiserver is seen on a node, and these control-plane hosts have an older kubelet than another; sorted.
+    /// These control plane nodes (sorted) have an older kubelet than another one. No kube-apiserver pod shows their
+    /// version, so they may not be upgraded yet.
     OlderHosts {
         nodes: Vec<String>,
     },
     NoNodes,
-    /// The nodes of a hosted control plane, which are listed only in its own cluster.
+    /// A hosted control plane is checked, and its Nodes cannot be listed through the cluster that hosts it.
     HostedNodes,
     /// Every node is virtual or, with `excluded`, excluded by the user.
     NoNodeToJudge {
@@ -62,16 +64,16 @@ pub enum GapReason {
         namespace: String,
     },
     NoServerVersion {
-        /// A reported version that cannot be parsed.
+        /// The version that the server reported, if it cannot be parsed.
         reported: Option<String>,
-        /// The namespace of the hosted control plane, if one is judged.
+        /// The namespace of `-n`, if a hosted control plane is checked.
         namespace: Option<String>,
     },
     /// Fewer kube-apiservers were found than have a live Lease.
     FewerApiservers {
         live: usize,
         seen: usize,
-        counted: Counted,
+        counted: ApiserverCountSource,
     },
     /// kube-apiserver pods were found, but none of this component.
     ManagerNotSeen {
@@ -83,13 +85,13 @@ pub enum GapReason {
         /// The name of each node, with the text that it reports as its kubelet's version.
         nodes: Vec<(String, Option<String>)>,
     },
-    /// Component pods with an unread version, at least one.
+    /// One or more pods of a component whose version could not be read.
     PodsUnread {
         component: Component,
         kind: UnreadKind,
         pods: Vec<UnreadPod>,
     },
-    /// Instances whose version no source shows.
+    /// Instances of a control plane component whose version no source shows.
     InstancesUnread {
         component: Component,
         names: Vec<String>,
@@ -108,7 +110,8 @@ pub enum GapReason {
     /// No kube-apiserver reported a minCompatibility, which a rollback needs.
     CompatibilityUnreported {
         apiservers: Vec<String>,
-        /// Whether kube-apiservers of this minor normally report one.
+        /// Whether kube-apiservers of this minor normally report a minCompatibility, so that its absence makes the
+        /// verdict unknown.
         required: bool,
     },
     TargetRefused {
@@ -129,18 +132,18 @@ pub enum TargetRefusal {
         /// The version of the newest kube-apiserver: a minor, or a whole version if the target has a patch.
         newest: String,
     },
-    /// Every kube-apiserver already runs this minor.
+    /// Every kube-apiserver already runs the target minor.
     AlreadyThere,
-    /// The patch is not newer than the running one.
+    /// The target's patch is not newer than the running one.
     NotAbove {
         running: String,
     },
-    /// A rollback needs a target below the newest kube-apiserver.
+    /// The target of a rollback is not below the newest kube-apiserver.
     NotBelow {
         /// The newest minor of a kube-apiserver's binary, whatever it emulates.
         newest: Minor,
     },
-    /// The platform has no release of this minor.
+    /// The platform has no release of the target minor.
     NotOffered {
         platform: &'static str,
         next: Minor,
@@ -154,12 +157,13 @@ pub enum TargetRefusal {
 }
 
 impl Gap {
-    /// Makes a gap whose reason decides whether it is required.
+    /// Makes an entry of missing data. Its reason decides whether it makes the verdict unknown.
     pub fn of(reason: GapReason) -> Self {
-        Self::new(reason.is_required(), reason)
+        Self::new(reason.makes_verdict_unknown(), reason)
     }
 
-    /// Makes a gap, which is `partial` if its reason is about versions.
+    /// Makes an entry of missing data, which makes the verdict unknown if it is `required`. It is marked `partial` unless
+    /// the reason is a refused target.
     pub fn new(required: bool, reason: GapReason) -> Self {
         Self {
             required,
@@ -168,15 +172,15 @@ impl Gap {
         }
     }
 
-    /// Sorts gaps for display: required ones first.
+    /// Sorts the entries of missing data for display: first those that make the verdict unknown.
     pub fn sort(gaps: &mut [Self]) {
-        let weight = |gap: &Self| (gap.required, gap.is_wrong_namespace());
-        let place = |gap: &Self| (gap.partial, gap.reason.is_listed_after_input_gaps());
+        let weight = |gap: &Self| (gap.required, gap.is_namespace_without_control_plane());
+        let place = |gap: &Self| (gap.partial, gap.reason.sorts_after_gaps_about_whole_input());
         gaps.sort_by(|a, b| (weight(b), place(a), a).cmp(&(weight(a), place(b), b)));
     }
 
-    /// Whether `-n` names no control plane, which is then the cause of the other gaps.
-    pub(crate) const fn is_wrong_namespace(&self) -> bool {
+    /// Whether the namespace of `-n` contains no control plane, which then explains all other missing data.
+    pub(crate) const fn is_namespace_without_control_plane(&self) -> bool {
         matches!(self.reason, GapReason::NoComponentPods { .. })
     }
 
@@ -184,17 +188,17 @@ impl Gap {
         self.reason.capability()
     }
 
-    /// Whether this gap is required and leaves versions unread.
-    pub(crate) fn hides_versions(&self) -> bool {
+    /// Whether versions of components are missing, so that the verdict is unknown.
+    pub(crate) fn is_required_and_hides_versions(&self) -> bool {
         self.required && self.capability() == Capability::Versions
     }
 
-    /// The component whose versions are unread, if it is a single one.
+    /// The component whose versions are missing; `None` if the missing data is not about exactly one.
     pub fn component(&self) -> Option<Component> {
         self.reason.component()
     }
 
-    /// The resource that was not read at all.
+    /// The API resource that was not read at all, or only as a single page; `None` for other missing data.
     pub fn skipped(&self) -> Option<Resource> {
         self.reason.skipped()
     }
@@ -205,27 +209,27 @@ impl Gap {
     }
 
     /// The RBAC rule that would allow the refused read; `None` for a user who is not logged in.
-    pub fn grant(&self) -> Option<Grant> {
-        self.reason.grant()
+    pub fn grant(&self) -> Option<RbacGrant> {
+        self.reason.missing_rbac_grant()
     }
 }
 
-/// The source by which the kube-apiservers that were found are counted.
+/// What was counted to get the number of kube-apiservers found, which is compared with the number of their Leases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Counted {
+pub enum ApiserverCountSource {
     Pods,
-    /// The count is of pods or of the servers of k3s, and there are too few control plane Nodes as well. So a
-    /// kube-apiserver runs that no pod or Node will ever show.
+    /// kube-apiserver pods or k3s server nodes were counted, and there are also fewer control plane Nodes than live
+    /// Leases. So a kube-apiserver runs that no pod or Node will ever show.
     PodsAndNodes,
-    /// The count is of the answers of `/version`.
+    /// The answers of `/version` were counted.
     Answers,
-    /// The count is of the server versions in a dump, for which not every kube-apiserver was asked.
+    /// The server versions in a dump were counted; not every kube-apiserver was asked for them.
     Input,
 }
 
 impl GapReason {
-    /// The RBAC rule that would allow the refused read, as in [`Gap::grant`].
-    pub(crate) fn grant(&self) -> Option<Grant> {
+    /// The RBAC rule that would allow the refused read, as in [`Gap::missing_rbac_grant`].
+    pub(crate) fn missing_rbac_grant(&self) -> Option<RbacGrant> {
         let (resource, namespace, fault) = match self {
             Self::Read(ReadGap::Failed {
                 resource,
@@ -241,7 +245,7 @@ impl GapReason {
         let ReadFault::Status { code: 403, user, .. } = fault else {
             return None;
         };
-        (resource != Resource::Version && !fault.is_anonymous()).then(|| Grant {
+        (resource != Resource::Version && !fault.is_refusal_of_anonymous_user()).then(|| RbacGrant {
             group: resource.group(),
             resource: resource.name(),
             namespace: namespace.cloned(),
@@ -249,8 +253,9 @@ impl GapReason {
         })
     }
 
-    /// Whether this gap is listed after the gaps that concern an input as a whole.
-    fn is_listed_after_input_gaps(&self) -> bool {
+    /// Whether the report lists this reason after those that concern the input as a whole, such as a failed request or a
+    /// truncated file.
+    fn sorts_after_gaps_about_whole_input(&self) -> bool {
         match self {
             Self::Read(ReadGap::Unreadable {
                 resource, objects, ..
@@ -266,10 +271,10 @@ impl GapReason {
         }
     }
 
-    /// The component whose versions are unread, if it is a single one.
+    /// The component whose versions are missing; `None` if the missing data is not about exactly one.
     pub fn component(&self) -> Option<Component> {
         match self {
-            Self::Read(gap) => gap.component(),
+            Self::Read(gap) => gap.only_affected_component(),
             Self::KubeletsUnread { .. } => Some(Component::Kubelet),
             Self::NoServerVersion { .. }
             | Self::FewerApiservers { .. }
@@ -291,10 +296,10 @@ impl GapReason {
         }
     }
 
-    /// The resource that was not read at all.
+    /// The API resource that was not read at all, or only as a single page; `None` for other missing data.
     pub fn skipped(&self) -> Option<Resource> {
         match self {
-            Self::Read(gap) => gap.skipped(),
+            Self::Read(gap) => gap.resource_not_read(),
             Self::NoNodes | Self::HostedNodes | Self::NoNodeToJudge { .. } => Some(Resource::Nodes),
             Self::NoPods { .. } | Self::NoComponentPods { .. } => Some(Resource::Pods),
             Self::NoServerVersion { .. } => Some(Resource::Version),
@@ -312,18 +317,18 @@ impl GapReason {
     }
 
     /// Whether some objects of that resource may not have been read. If so, a missing object proves nothing.
-    pub(crate) fn may_have_unread(&self, wanted: Resource) -> bool {
+    pub(crate) fn may_lack_objects_of(&self, wanted: Resource) -> bool {
         match self {
-            Self::Read(gap) => gap.may_have_unread(wanted),
+            Self::Read(gap) => gap.may_lack_enough_to_affect_verdict(wanted),
             _ => self.skipped() == Some(wanted),
         }
     }
 
-    /// Whether a gap with this reason makes the verdict unknown.
-    fn is_required(&self) -> bool {
+    /// Whether data that is missing for this reason makes the verdict unknown.
+    fn makes_verdict_unknown(&self) -> bool {
         match self {
-            Self::Read(gap) => gap.is_required(),
-            Self::FewerApiservers { counted, .. } => *counted == Counted::PodsAndNodes,
+            Self::Read(gap) => gap.makes_verdict_unknown(),
+            Self::FewerApiservers { counted, .. } => *counted == ApiserverCountSource::PodsAndNodes,
             Self::ManagerNotSeen { .. } | Self::OperatorProgressing { .. } => false,
             // A kube-apiserver also answers `/version`; the versions of a vendor's kube-proxy are only disclosed.
             Self::OperatorVersionMissing { component } => *component != Component::KubeApiserver,
@@ -333,7 +338,7 @@ impl GapReason {
         }
     }
 
-    /// The listed nodes whose kubelet is unread because of this gap.
+    /// The names of the nodes whose kubelet reports no readable version; empty for every other reason.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
         let nodes: &[(String, Option<String>)] = match self {
             Self::KubeletsUnread { nodes } => nodes,
@@ -345,7 +350,7 @@ impl GapReason {
     /// The affected objects, `node/NAME` or `pod/NAMESPACE/NAME`, sorted.
     pub fn objects(&self) -> Vec<String> {
         let mut objects: Vec<String> = match self {
-            Self::Read(gap) => gap.objects(),
+            Self::Read(gap) => gap.affected_object_names(),
             Self::OlderHosts { nodes } => nodes.iter().map(|name| format!("node/{name}")).collect(),
             Self::KubeletsUnread { nodes } => nodes.iter().map(|(name, _)| format!("node/{name}")).collect(),
             Self::PodsUnread { pods, .. } => pods
@@ -368,17 +373,17 @@ impl GapReason {
 
 /// An RBAC rule that allows one read.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Grant {
+pub struct RbacGrant {
     /// The API group, `""` for the core group.
     pub group: &'static str,
     pub resource: &'static str,
-    /// The namespace; `None` for cluster-scoped resources.
+    /// The namespace in which the permission is needed; `None` for cluster-scoped resources.
     pub namespace: Option<String>,
-    /// The user in the server's answer, if it names one.
+    /// The user who was refused, if the server's answer names one.
     pub user: Option<String>,
 }
 
-/// A component pod whose version is unread.
+/// A component pod whose version could not be read.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct UnreadPod {
     pub component: Component,
@@ -388,7 +393,7 @@ pub struct UnreadPod {
     pub container: Option<String>,
     pub image: Option<String>,
     pub why: WhyUnread,
-    /// Whether this pod's unread version makes the verdict unknown.
+    /// Whether the verdict is unknown because this pod's version is.
     pub required: bool,
 }
 
@@ -401,7 +406,7 @@ impl UnreadPod {
     }
 }
 
-/// Why a version is unread.
+/// Why the version of a component pod could not be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WhyUnread {
     NoImage,
@@ -414,7 +419,7 @@ pub enum WhyUnread {
     OtherName,
     /// The container has never started, so its image shows only the desired version.
     NeverRan,
-    /// The pod has ended, and its node has no other.
+    /// The pod is a kube-proxy that has ended, and its node has no other kube-proxy.
     Ended,
     /// The version of the binary is known, but not the minor that it emulates.
     Emulation,
@@ -433,7 +438,8 @@ impl WhyUnread {
     }
 }
 
-/// What the pods of one gap have in common, besides their component.
+/// Why a pod's version could not be read, with all problems of the image as one kind. Pods of the same component and kind
+/// are reported together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum UnreadKind {
     Image,

@@ -5,16 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::cluster::Inventory;
 use super::component::{COMPONENT_NAMESPACE, Component, Instance, InstanceSource};
-use super::gap::{Counted, Gap, GapReason, UnreadKind, UnreadPod, WhyUnread};
+use super::gap::{ApiserverCountSource, Gap, GapReason, UnreadKind, UnreadPod, WhyUnread};
 use super::labels::HOSTNAME;
 use super::node::Node;
 use super::observed::Origin;
 use super::read_gap::Resource;
 use super::release::Release;
-use crate::platforms::Spec;
+use crate::platforms::PlatformSpec;
 
-/// Adds the derived gaps, and sorts all gaps: required ones first.
-pub(super) fn add_derived_gaps(inventory: &mut Inventory) {
+/// Adds the entries of missing data that follow from the inventory itself, as opposed to failed reads. Then sorts all
+/// entries: first those that make the verdict unknown.
+pub(super) fn add_gaps_derived_from_inventory(inventory: &mut Inventory) {
     // A missing `/version` matters only if no other source shows the apiservers' versions; the gap for an unknown
     // server version covers that case.
     let is_known = is_apiserver_version_known(inventory);
@@ -23,7 +24,7 @@ pub(super) fn add_derived_gaps(inventory: &mut Inventory) {
     for gap in inventory.gaps.iter_mut().filter(|gap| is_version(gap)) {
         gap.required = !is_known;
     }
-    let derived = derive_gaps(inventory);
+    let derived = derive_gaps_from_inventory(inventory);
     inventory
         .gaps
         .extend(derived.into_iter().filter(|gap| !(is_said && is_version(gap))));
@@ -35,27 +36,28 @@ pub(super) fn add_derived_gaps(inventory: &mut Inventory) {
     inventory.gaps.dedup();
 }
 
-/// All derived gaps, unsorted.
-pub(super) fn derive_gaps(inventory: &Inventory) -> Vec<Gap> {
+/// The missing data that follows from the inventory itself, such as a kubelet without a version, unsorted. Failed reads
+/// are not included.
+pub(super) fn derive_gaps_from_inventory(inventory: &Inventory) -> Vec<Gap> {
     let mut reasons = Vec::new();
-    reasons.extend(no_judged_node_gap(inventory));
-    reasons.extend(unread_kubelets_gap(inventory));
-    reasons.extend(unread_pod_gaps(inventory));
-    reasons.extend(no_server_version_gap(inventory));
-    reasons.extend(too_few_apiservers_gap(inventory));
-    reasons.extend(older_minor_hosts_gap(inventory));
-    reasons.extend(missing_manager_gaps(inventory));
+    reasons.extend(gap_if_all_nodes_virtual_or_excluded(inventory));
+    reasons.extend(gap_for_unknown_kubelet_versions(inventory));
+    reasons.extend(gaps_for_unknown_pod_versions(inventory));
+    reasons.extend(gap_if_apiserver_version_unknown(inventory));
+    reasons.extend(gap_if_fewer_apiservers_than_leases(inventory));
+    reasons.extend(gap_for_apiserver_nodes_at_older_minor(inventory));
+    reasons.extend(gaps_for_missing_manager_or_scheduler(inventory));
     reasons.into_iter().map(Gap::of).collect()
 }
 
-fn no_judged_node_gap(inventory: &Inventory) -> Option<GapReason> {
+fn gap_if_all_nodes_virtual_or_excluded(inventory: &Inventory) -> Option<GapReason> {
     let is_none = !inventory.nodes.is_empty() && !inventory.nodes.iter().any(Node::is_judged);
     is_none.then(|| GapReason::NoNodeToJudge {
         excluded: inventory.nodes.iter().any(|node| node.excluded),
     })
 }
 
-fn unread_kubelets_gap(inventory: &Inventory) -> Option<GapReason> {
+fn gap_for_unknown_kubelet_versions(inventory: &Inventory) -> Option<GapReason> {
     let nodes: Vec<(String, Option<String>)> = inventory
         .nodes
         .iter()
@@ -65,9 +67,9 @@ fn unread_kubelets_gap(inventory: &Inventory) -> Option<GapReason> {
     (!nodes.is_empty()).then_some(GapReason::KubeletsUnread { nodes })
 }
 
-/// The gaps for pods with an unread version. Pods share a gap if they agree in component, in `required` and in
-/// [`UnreadKind`].
-fn unread_pod_gaps(inventory: &Inventory) -> impl Iterator<Item = GapReason> {
+/// The missing data for pods whose version could not be read. Pods share an entry if they agree in component, in whether
+/// they make the verdict unknown, and in [`UnreadKind`].
+fn gaps_for_unknown_pod_versions(inventory: &Inventory) -> impl Iterator<Item = GapReason> {
     let out: BTreeSet<&str> = inventory
         .nodes
         .iter()
@@ -108,15 +110,15 @@ pub(super) fn is_apiserver_version_known(inventory: &Inventory) -> bool {
     apiservers(inventory).any(|instance| instance.effective().is_some())
 }
 
-fn no_server_version_gap(inventory: &Inventory) -> Option<GapReason> {
+fn gap_if_apiserver_version_unknown(inventory: &Inventory) -> Option<GapReason> {
     (!is_apiserver_version_known(inventory)).then(|| GapReason::NoServerVersion {
         reported: inventory.server_version.clone(),
         namespace: inventory.hosted.clone(),
     })
 }
 
-/// The gap for a cluster in which fewer apiservers were found than have a live Lease.
-fn too_few_apiservers_gap(inventory: &Inventory) -> Option<GapReason> {
+/// Reports missing data if fewer kube-apiservers were found than have a live Lease.
+fn gap_if_fewer_apiservers_than_leases(inventory: &Inventory) -> Option<GapReason> {
     let live = inventory.running.filter(|live| *live > 1)?;
     // An assumption applies to all apiservers, and so does the ClusterOperator.
     let speaks_for_all = |instance: &Instance| {
@@ -140,7 +142,7 @@ fn too_few_apiservers_gap(inventory: &Inventory) -> Option<GapReason> {
         .filter(|pod| pod.component == Component::KubeApiserver && pod.why == WhyUnread::NeverRan);
     let all_pods = apiservers(inventory).filter(|instance| instance.is_pod());
     let has_pods = all_pods.clone().count() > never_ran.clone().count();
-    let dead = not_ready_hosts_without_lease(inventory);
+    let dead = not_ready_apiserver_nodes_without_lease(inventory);
     let may_run = |node: &Option<String>| node.as_deref().is_none_or(|node| !dead.contains(node));
     let pods = all_pods.filter(|it| may_run(&it.node)).count();
     let never_ran = never_ran.filter(|it| may_run(&it.node)).count();
@@ -165,24 +167,24 @@ fn too_few_apiservers_gap(inventory: &Inventory) -> Option<GapReason> {
         return Some(GapReason::FewerApiservers {
             live,
             seen: server_nodes,
-            counted: Counted::PodsAndNodes,
+            counted: ApiserverCountSource::PodsAndNodes,
         });
     }
     let counted = if has_pods && lacks_a_node {
-        Counted::PodsAndNodes
+        ApiserverCountSource::PodsAndNodes
     } else if has_pods {
-        Counted::Pods
+        ApiserverCountSource::Pods
     } else if was_asked || server_nodes > 0 {
-        Counted::Answers
+        ApiserverCountSource::Answers
     } else {
-        Counted::Input
+        ApiserverCountSource::Input
     };
     (seen < live).then_some(GapReason::FewerApiservers { live, seen, counted })
 }
 
-/// The NotReady control plane nodes that have no live Lease. There are none if no Lease names any control plane node,
-/// because the hosts may have other names than their Nodes.
-fn not_ready_hosts_without_lease(inventory: &Inventory) -> BTreeSet<&str> {
+/// The names of the NotReady control plane nodes that have no live kube-apiserver Lease. The set is empty if no Lease
+/// names any control plane node, because the hosts may have other names than their Nodes.
+fn not_ready_apiserver_nodes_without_lease(inventory: &Inventory) -> BTreeSet<&str> {
     let is_live = |node: &Node| {
         let names = [Some(node.name.as_str()), node.label(HOSTNAME)]
             .into_iter()
@@ -201,23 +203,31 @@ fn runs_k3s(node: &Node) -> bool {
     node.kubelet.raw.as_deref().is_some_and(|it| it.contains("+k3s"))
 }
 
-/// The gap for control plane hosts whose kubelet has an older minor than any known kube-apiserver. There is none unless
-/// another host's kubelet has the minor of a kube-apiserver: otherwise the kubelets are upgraded separately, and prove
-/// nothing.
-fn older_minor_hosts_gap(inventory: &Inventory) -> Option<GapReason> {
+/// Reports missing data for control plane nodes whose kubelet has an older minor than every known kube-apiserver: they
+/// may run an older one that was not seen. This needs another such node whose kubelet has the minor of a kube-apiserver;
+/// otherwise the kubelets are upgraded separately, and prove nothing.
+fn gap_for_apiserver_nodes_at_older_minor(inventory: &Inventory) -> Option<GapReason> {
     let answered: BTreeSet<_> = apiservers(inventory).filter_map(Instance::binary).collect();
     let oldest = *answered.first()?;
-    mixed_host_versions_gap(
+    gap_for_mixed_control_plane_kubelets(
         inventory,
         |it| it.minor < oldest,
         |it| answered.contains(&it.minor),
     )
 }
 
-/// The gap for control plane hosts whose kubelet is below the patch of `goal`, while another host has reached it. Mixed
-/// patches are ordinary, so this gap is not among the derived ones: it only keeps that patch from counting as done.
-pub(crate) fn unpatched_hosts_gap(inventory: &Inventory, goal: Release) -> Option<Gap> {
-    let reason = mixed_host_versions_gap(inventory, |it| it.is_below(goal), |it| !it.is_below(goal))?;
+/// Reports missing data for control plane nodes whose kubelet is below `target_release`, while another has reached it. It
+/// only keeps the upgrade to that patch from counting as done. Mixed patches are ordinary, so
+/// [`derive_gaps_from_inventory`] does not report them.
+pub(crate) fn gap_for_apiserver_nodes_below_patch(
+    inventory: &Inventory,
+    target_release: Release,
+) -> Option<Gap> {
+    let reason = gap_for_mixed_control_plane_kubelets(
+        inventory,
+        |it| it.is_below(target_release),
+        |it| !it.is_below(target_release),
+    )?;
     Some(Gap {
         partial: true,
         ..Gap::of(reason)
@@ -226,19 +236,21 @@ pub(crate) fn unpatched_hosts_gap(inventory: &Inventory, goal: Release) -> Optio
 
 /// Whether only the kubelets show the versions of the control plane hosts. That is so where kube-apiserver is not a pod,
 /// as on RKE1, and `/version` may then come from the only host that is upgraded.
-pub(crate) fn only_kubelets_show_host_versions(inventory: &Inventory) -> bool {
-    Spec::of(inventory).known_title().is_none()
+pub(crate) fn only_kubelets_show_control_plane_versions(inventory: &Inventory) -> bool {
+    PlatformSpec::that_upgrades_control_plane(inventory)
+        .known_title()
+        .is_none()
         && !inventory.has_apiserver_on_node()
-        && !inventory.may_have_unread(Resource::Pods)
+        && !inventory.may_lack_objects_of(Resource::Pods)
 }
 
-fn mixed_host_versions_gap(
+fn gap_for_mixed_control_plane_kubelets(
     inventory: &Inventory,
-    is_old: impl Fn(Release) -> bool,
-    is_new: impl Fn(Release) -> bool,
+    is_kubelet_outdated: impl Fn(Release) -> bool,
+    is_kubelet_upgraded: impl Fn(Release) -> bool,
 ) -> Option<GapReason> {
     let is_assumed = apiservers(inventory).any(|it| it.from == InstanceSource::Assumed);
-    if is_assumed || !only_kubelets_show_host_versions(inventory) {
+    if is_assumed || !only_kubelets_show_control_plane_versions(inventory) {
         return None;
     }
     let hosts = inventory.nodes.iter().filter(|it| it.has_apiserver);
@@ -249,15 +261,15 @@ fn mixed_host_versions_gap(
     });
     let older = hosts
         .clone()
-        .filter(|(node, kubelet)| !node.excluded && is_old(*kubelet));
+        .filter(|(node, kubelet)| !node.excluded && is_kubelet_outdated(*kubelet));
     let nodes: Vec<String> = older.map(|(node, _)| node.name.clone()).collect();
-    let is_mixed = !nodes.is_empty() && hosts.any(|(_, kubelet)| is_new(kubelet));
+    let is_mixed = !nodes.is_empty() && hosts.any(|(_, kubelet)| is_kubelet_upgraded(kubelet));
     is_mixed.then_some(GapReason::OlderHosts { nodes })
 }
 
-/// The gaps for a controller-manager or scheduler that was not found. Where kube-apiservers are found, both must be
-/// running too.
-fn missing_manager_gaps(inventory: &Inventory) -> Vec<GapReason> {
+/// Reports missing data for a kube-controller-manager or kube-scheduler that was not found. Where kube-apiservers are
+/// found, both must be running too.
+fn gaps_for_missing_manager_or_scheduler(inventory: &Inventory) -> Vec<GapReason> {
     let is_seen = apiservers(inventory)
         .any(|instance| instance.is_pod() || instance.from == InstanceSource::ClusterOperator);
     if !is_seen && !inventory.lacks_operators {

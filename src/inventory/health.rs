@@ -4,7 +4,7 @@ use super::gap::{UnreadPod, WhyUnread};
 use super::observed::{ObservedContainer, ObservedPod};
 use super::read_gap::trimmed_excerpt_if_not_empty;
 
-/// The reasons of a container that is only starting.
+/// The `reason` values in the status of a container that is only starting.
 const STARTING: [&str; 2] = ["ContainerCreating", "PodInitializing"];
 
 /// The texts that take the place of a reason if a pod has not started the container (`PENDING`), or has ended (`ENDED`).
@@ -30,8 +30,9 @@ const FAILING: [&str; 15] = [
     "StartError",
 ];
 
-/// A reason, if it is one word as the API's conventions ask. Anything else is a message, and is not kept as a reason.
-fn one_word_reason(text: &str) -> Option<String> {
+/// The `reason` of a status, if it is one word as the API's conventions ask. Any other text is a message, and is not kept
+/// as a reason.
+fn status_reason_if_one_word(text: &str) -> Option<String> {
     let is_word = text
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || b"_:".contains(&byte));
@@ -40,19 +41,19 @@ fn one_word_reason(text: &str) -> Option<String> {
 
 /// A container that is not running, or not ready.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NotRunning {
+pub struct NotRunningStatus {
     pub(crate) reason: Option<String>,
 }
 
-impl NotRunning {
+impl NotRunningStatus {
     pub(crate) fn new(reason_text: &str) -> Self {
         Self {
-            reason: one_word_reason(reason_text),
+            reason: status_reason_if_one_word(reason_text),
         }
     }
 
     /// Replaces a reason that Kubernetes is not known to give by `Unknown`, so that the value is safe to share.
-    pub(crate) fn with_known_reason_only(mut self) -> Self {
+    pub(crate) fn with_unknown_reason_redacted(mut self) -> Self {
         let is_known = |reason: &str| STARTING.contains(&reason) || FAILING.contains(&reason);
         if let Some(reason) = self.reason.as_mut().filter(|reason| !is_known(reason)) {
             "Unknown".clone_into(reason);
@@ -61,9 +62,9 @@ impl NotRunning {
     }
 }
 
-/// The container of a component that does not run.
+/// A component's container that is not running, or not ready.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Unwell {
+pub(crate) struct UnhealthyContainer {
     pub(crate) pod: String,
     pub(crate) namespace: Option<String>,
     pub(crate) container: String,
@@ -74,9 +75,9 @@ pub(crate) struct Unwell {
     pub(crate) has_log: bool,
 }
 
-impl Unwell {
+impl UnhealthyContainer {
     /// Describes this container of the pod, if its status shows that it does not run.
-    pub(super) fn of(pod: &ObservedPod, container: &ObservedContainer) -> Option<Self> {
+    pub(super) fn from_status_if_unhealthy(pod: &ObservedPod, container: &ObservedContainer) -> Option<Self> {
         let status = pod
             .statuses
             .iter()
@@ -93,8 +94,8 @@ impl Unwell {
         })
     }
 
-    /// Describes the container of a pod whose version is unread because it never ran, or has ended.
-    pub(super) fn of_unread(pod: &UnreadPod) -> Self {
+    /// Describes the container of a pod that shows no version because the container never ran, or the pod has ended.
+    pub(super) fn of_pending_or_ended_pod(pod: &UnreadPod) -> Self {
         let reason = if pod.why == WhyUnread::Ended {
             ENDED
         } else {
@@ -112,7 +113,7 @@ impl Unwell {
 
     /// Whether the container crashes again and again, or cannot be started. A single exit, as at a reboot, is neither.
     /// Between two runs of a crash loop, the reason may be that of the last exit.
-    pub(crate) fn is_stuck(&self) -> bool {
+    pub(crate) fn is_crash_looping_or_cannot_start(&self) -> bool {
         match self.reason.as_deref() {
             None | Some("Completed" | "ContainerStatusUnknown") => false,
             Some("Error" | "OOMKilled") => self.restarts > 0,
@@ -120,7 +121,7 @@ impl Unwell {
         }
     }
 
-    pub(super) fn cannot_pull(&self) -> bool {
+    pub(super) fn cannot_pull_image(&self) -> bool {
         (self.reason.as_deref()).is_some_and(|reason| FAILING.contains(&reason) && reason.contains("Image"))
     }
 
@@ -144,7 +145,7 @@ impl OperatorState {
     pub(crate) const ALL: [Self; 3] = [Self::Unavailable, Self::Degraded, Self::NotUpgradeable];
 
     /// The type and the status of the ClusterOperator's condition that shows this state.
-    pub(crate) const fn condition(self) -> (&'static str, &'static str) {
+    pub(crate) const fn condition_type_and_status(self) -> (&'static str, &'static str) {
         match self {
             Self::Unavailable => ("Available", "False"),
             Self::Degraded => ("Degraded", "True"),
@@ -152,34 +153,35 @@ impl OperatorState {
         }
     }
 
-    /// Whether this status of the matching condition puts an operator in this state. `Available=Unknown` counts as
-    /// unavailable.
-    pub(crate) fn is_shown_by(self, status: &[u8]) -> bool {
-        status == self.condition().1.as_bytes() || self == Self::Unavailable && status == b"Unknown"
+    /// Whether an operator is in this state if the state's condition (Available, Degraded or Upgradeable) has this
+    /// `status`. `Available=Unknown` counts as unavailable.
+    pub(crate) fn matches_condition_status(self, status: &[u8]) -> bool {
+        status == self.condition_type_and_status().1.as_bytes()
+            || self == Self::Unavailable && status == b"Unknown"
     }
 }
 
 /// The reason and the message that a ClusterOperator gives for an [`OperatorState`].
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Trouble {
+pub struct OperatorConditionText {
     pub(crate) reason: Option<String>,
     pub(crate) message: Option<String>,
 }
 
-impl Trouble {
+impl OperatorConditionText {
     pub(crate) fn new(reason_text: &str, message: &str) -> Self {
         Self {
-            reason: one_word_reason(reason_text),
+            reason: status_reason_if_one_word(reason_text),
             message: trimmed_excerpt_if_not_empty(&message.split_whitespace().collect::<Vec<_>>().join(" ")),
         }
     }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct UnwellOperator {
+pub(crate) struct UnhealthyOperator {
     pub(crate) name: String,
     pub(crate) state: OperatorState,
-    pub(crate) trouble: Trouble,
+    pub(crate) trouble: OperatorConditionText,
     /// Whether the operator is not Available while it is Progressing, as some operators are while they deploy.
     pub(crate) may_be_deploying: bool,
 }

@@ -22,9 +22,9 @@ const AUTOSCALER: &str = "cluster-autoscaler";
 const SCHEDULER_PLUGINS: &str = "scheduler-plugins";
 
 /// A cloud-controller-manager whose versions follow the minors of Kubernetes.
-struct FollowingCloud {
+struct KubernetesVersionedCloudManager {
     path: &'static str,
-    /// The first minor that follows Kubernetes.
+    /// The first minor from which the project's version numbers are those of Kubernetes.
     from: Minor,
     /// The project's documentation of its version numbers.
     #[cfg_attr(
@@ -39,34 +39,34 @@ struct FollowingCloud {
 
 /// The cloud-controller-managers whose versions follow Kubernetes. All others have their own version numbers (hcloud's
 /// 1.20 is not Kubernetes 1.20).
-const FOLLOWING_CLOUDS: &[FollowingCloud] = &[
-    FollowingCloud {
+const FOLLOWING_CLOUDS: &[KubernetesVersionedCloudManager] = &[
+    KubernetesVersionedCloudManager {
         path: "provider-aws/cloud-controller-manager",
         from: Minor::new(18),
         source: "https://kubernetes.github.io/cloud-provider-aws/",
     },
-    FollowingCloud {
+    KubernetesVersionedCloudManager {
         path: "azure-cloud-controller-manager",
         from: Minor::new(23),
         source: "https://github.com/kubernetes-sigs/cloud-provider-azure#version-matrix",
     },
-    FollowingCloud {
+    KubernetesVersionedCloudManager {
         path: "openstack-cloud-controller-manager",
         from: Minor::new(18),
         source: "https://github.com/kubernetes/cloud-provider-openstack/blob/master/docs/release-procedure.md",
     },
-    FollowingCloud {
+    KubernetesVersionedCloudManager {
         path: "cloud-provider-vsphere",
         from: Minor::new(19),
         source: "https://github.com/kubernetes/cloud-provider-vsphere#compatibility-with-kubernetes",
     },
-    FollowingCloud {
+    KubernetesVersionedCloudManager {
         path: "cloud-provider-vsphere/cpi/release/manager",
         from: Minor::new(19),
         source: "https://github.com/kubernetes/cloud-provider-vsphere#compatibility-with-kubernetes",
     },
     // The image of Kubernetes' own releases, built until the in-tree providers were removed.
-    FollowingCloud {
+    KubernetesVersionedCloudManager {
         path: "k8s.gcr.io/cloud-controller-manager",
         from: Minor::new(6),
         source: "https://github.com/kubernetes/kubernetes/tree/release-1.20/cmd/cloud-controller-manager",
@@ -80,15 +80,15 @@ const CLOUD_NAMES: [&str; 3] = [
     "cloud-provider-oci",
 ];
 
-/// What an image runs.
+/// Which component a container image runs: a single one, or any of them, as hyperkube does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Runs {
+pub enum ImageContent {
     One(Component),
-    Shared,
+    AllComponents,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Reference<'a> {
+pub struct ImageReference<'a> {
     /// Registry and path, without tag and digest.
     pub path: &'a str,
     pub tag: Option<&'a str>,
@@ -96,8 +96,8 @@ pub struct Reference<'a> {
     pub digest: Option<&'a str>,
 }
 
-impl<'a> Reference<'a> {
-    /// Splits a reference. Every text is valid; missing parts are `None`.
+impl<'a> ImageReference<'a> {
+    /// Splits an image reference into path, tag and digest. Every text is valid; missing parts are `None`.
     pub fn parse(text: &'a str) -> Self {
         let (name, digest) = match memchr::memchr(b'@', text.as_bytes()) {
             Some(at) => (&text[..at], Some(&text[at + 1..])),
@@ -119,45 +119,46 @@ impl<'a> Reference<'a> {
         &self.path[memchr::memrchr(b'/', self.path.as_bytes()).map_or(0, |slash| slash + 1)..]
     }
 
-    /// What the image runs, if its name shows that.
-    pub fn runs(&self) -> Option<Runs> {
-        let name = without_architecture(self.name());
+    /// Which component the image runs, if its name shows that.
+    pub fn runs(&self) -> Option<ImageContent> {
+        let name = without_architecture_suffix(self.name());
         if SHARED.contains(&name) {
-            return Some(Runs::Shared);
+            return Some(ImageContent::AllComponents);
         }
         let component = name.strip_prefix("hardened-").unwrap_or(name);
         if let Some(component) = Component::PODS
             .into_iter()
             .find(|known| known.name() == component)
         {
-            return Some(Runs::One(component));
+            return Some(ImageContent::One(component));
         }
         let is_cloud = name.ends_with("-cloud-controller-manager")
             || CLOUD_NAMES.contains(&name)
             || is_cloud_manager_with_kubernetes_versions(self.path);
-        is_cloud.then_some(Runs::One(Component::CloudControllerManager))
+        is_cloud.then_some(ImageContent::One(Component::CloudControllerManager))
     }
 
     /// Whether this is the image of cluster-autoscaler, which is no component but follows the minors of Kubernetes.
     pub(crate) fn is_autoscaler(&self) -> bool {
-        without_architecture(self.name()) == AUTOSCALER
+        without_architecture_suffix(self.name()) == AUTOSCALER
     }
 
     pub(crate) fn may_run(&self, component: Component) -> bool {
         match self.runs() {
-            Some(Runs::One(one)) => one == component,
-            Some(Runs::Shared) => true,
+            Some(ImageContent::One(one)) => one == component,
+            Some(ImageContent::AllComponents) => true,
             None => false,
         }
     }
 
     /// Whether the tag of an image that runs `component` is a version of Kubernetes. For a cloud-controller-manager
     /// this depends on its project.
-    pub(crate) fn is_numbered_as_kubernetes(&self, component: Component) -> bool {
-        if component != Component::CloudControllerManager || self.runs() == Some(Runs::Shared) {
+    pub(crate) fn is_tagged_with_kubernetes_versions(&self, component: Component) -> bool {
+        if component != Component::CloudControllerManager || self.runs() == Some(ImageContent::AllComponents)
+        {
             return true;
         }
-        let Some(row) = cloud_with_kubernetes_versioned_image(self.path) else {
+        let Some(row) = find_kubernetes_versioned_cloud_manager(self.path) else {
             return false;
         };
         // Even if the tag is unreadable, the numbering of the project is still known, so the result is a gap.
@@ -167,10 +168,10 @@ impl<'a> Reference<'a> {
 
     /// The version of Kubernetes in the tag.
     pub fn version(&self) -> Option<Version> {
-        let is_of_plugins = self.runs() == Some(Runs::One(Component::KubeScheduler))
+        let is_of_plugins = self.runs() == Some(ImageContent::One(Component::KubeScheduler))
             && self.path.split('/').any(|part| part == SCHEDULER_PLUGINS);
         if is_of_plugins {
-            self.scheduler_plugins_version()
+            self.kubernetes_version_of_scheduler_plugins()
         } else {
             self.tag_as_version()
         }
@@ -183,7 +184,7 @@ impl<'a> Reference<'a> {
 
     /// The version of Kubernetes in a tag of scheduler-plugins, where 0.MINOR means 1.MINOR. `None` for a major version
     /// 1, which is the project's own.
-    fn scheduler_plugins_version(&self) -> Option<Version> {
+    fn kubernetes_version_of_scheduler_plugins(&self) -> Option<Version> {
         let tag = self.tag?;
         let rest = tag.strip_prefix('v').unwrap_or(tag).strip_prefix("0.")?;
         let version: Version = format!("1.{rest}").parse().ok()?;
@@ -198,24 +199,26 @@ impl<'a> Reference<'a> {
 }
 
 /// The image of cluster-autoscaler, if the pod runs it.
-pub(crate) fn autoscaler_image(pod: &ObservedPod) -> Option<Reference<'_>> {
+pub(crate) fn autoscaler_image(pod: &ObservedPod) -> Option<ImageReference<'_>> {
     let images = pod.containers.iter().filter_map(|it| it.image.as_deref());
-    images.map(Reference::parse).find(Reference::is_autoscaler)
+    images
+        .map(ImageReference::parse)
+        .find(ImageReference::is_autoscaler)
 }
 
-impl Reference<'_> {
-    /// The part of the path that shows the component and the numbering. It contains only well-known names, nothing
-    /// private.
+impl ImageReference<'_> {
+    /// The part of the image's path that shows the component and how its versions are numbered; `None` for an unrelated
+    /// image. It contains only well-known names, nothing private.
     pub fn known_path(&self) -> Option<String> {
         if self.is_autoscaler() {
             return Some(AUTOSCALER.to_owned());
         }
         self.runs()?;
-        if let Some(row) = cloud_with_kubernetes_versioned_image(self.path) {
+        if let Some(row) = find_kubernetes_versioned_cloud_manager(self.path) {
             return Some(row.path.to_owned());
         }
         let name = self.name();
-        let bare = without_architecture(name);
+        let bare = without_architecture_suffix(name);
         let component = bare.strip_prefix("hardened-").unwrap_or(bare);
         let is_known = Component::PODS.iter().any(|known| known.name() == component)
             || SHARED.contains(&bare)
@@ -237,30 +240,30 @@ impl Reference<'_> {
 /// Whether an image reference names a component. Only such images of a node are kept.
 pub fn names_component(reference: impl AsRef<[u8]>) -> bool {
     let reference = reference.as_ref();
-    may_name_component(reference)
-        && std::str::from_utf8(reference).is_ok_and(|text| Reference::parse(text).runs().is_some())
+    may_contain_component_image_name(reference)
+        && std::str::from_utf8(reference).is_ok_and(|text| ImageReference::parse(text).runs().is_some())
 }
 
 /// A quick test of whether these bytes may contain the image reference of a component. A cluster has hundreds of
 /// thousands of references.
-pub(crate) fn may_name_component(bytes: &[u8]) -> bool {
+pub(crate) fn may_contain_component_image_name(bytes: &[u8]) -> bool {
     static WORDS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| ["kube", "cloud"].map(Finder::new));
     WORDS.iter().any(|word| word.find(bytes).is_some())
 }
 
-fn without_architecture(name: &str) -> &str {
+fn without_architecture_suffix(image_name: &str) -> &str {
     ARCHITECTURES
         .iter()
-        .find_map(|architecture| name.strip_suffix(architecture)?.strip_suffix('-'))
-        .unwrap_or(name)
+        .find_map(|architecture| image_name.strip_suffix(architecture)?.strip_suffix('-'))
+        .unwrap_or(image_name)
 }
 
-fn is_cloud_manager_with_kubernetes_versions(path: &str) -> bool {
-    cloud_with_kubernetes_versioned_image(path).is_some()
+fn is_cloud_manager_with_kubernetes_versions(image_path: &str) -> bool {
+    find_kubernetes_versioned_cloud_manager(image_path).is_some()
 }
 
-fn cloud_with_kubernetes_versioned_image(path: &str) -> Option<&'static FollowingCloud> {
-    let path = without_architecture(path);
+fn find_kubernetes_versioned_cloud_manager(path: &str) -> Option<&'static KubernetesVersionedCloudManager> {
+    let path = without_architecture_suffix(path);
     FOLLOWING_CLOUDS.iter().find(|row| {
         path.strip_suffix(row.path)
             .is_some_and(|before| before.is_empty() || before.ends_with('/'))
@@ -273,7 +276,7 @@ mod tests {
     use Component::{CloudControllerManager, KubeApiserver, KubeProxy, KubeScheduler};
 
     fn path_tag_and_digest(text: &str) -> (&str, Option<&str>, Option<&str>) {
-        let reference = Reference::parse(text);
+        let reference = ImageReference::parse(text);
         (reference.path, reference.tag, reference.digest)
     }
 
@@ -326,28 +329,43 @@ mod tests {
     #[test]
     fn an_image_runs_the_component_it_is_named_after() {
         for (image, want) in [
-            ("registry.k8s.io/kube-proxy:v1.35.0", Some(Runs::One(KubeProxy))),
+            (
+                "registry.k8s.io/kube-proxy:v1.35.0",
+                Some(ImageContent::One(KubeProxy)),
+            ),
             (
                 "gke.gcr.io/kube-proxy-amd64:v1.30.5-gke.1",
-                Some(Runs::One(KubeProxy)),
+                Some(ImageContent::One(KubeProxy)),
             ),
-            ("kube-proxy-s390x:v1.30.5", Some(Runs::One(KubeProxy))),
-            ("rancher/hardened-kube-proxy:v1.21.2", Some(Runs::One(KubeProxy))),
+            ("kube-proxy-s390x:v1.30.5", Some(ImageContent::One(KubeProxy))),
+            (
+                "rancher/hardened-kube-proxy:v1.21.2",
+                Some(ImageContent::One(KubeProxy)),
+            ),
             (
                 "sigwindowstools/kube-proxy:v1.24.2-flannel-hostprocess",
-                Some(Runs::One(KubeProxy)),
+                Some(ImageContent::One(KubeProxy)),
             ),
             (
                 "registry.k8s.io/kube-apiserver-arm64:v1.35.0",
-                Some(Runs::One(KubeApiserver)),
+                Some(ImageContent::One(KubeApiserver)),
             ),
             (
                 "registry.k8s.io/scheduler-plugins/kube-scheduler:v0.31.8",
-                Some(Runs::One(KubeScheduler)),
+                Some(ImageContent::One(KubeScheduler)),
             ),
-            ("rancher/hardened-kubernetes:v1.21.3-rke2r1", Some(Runs::Shared)),
-            ("quay.io/coreos/hyperkube:v1.7.6_coreos.0", Some(Runs::Shared)),
-            ("k8s.gcr.io/hyperkube-amd64:v1.15.1", Some(Runs::Shared)),
+            (
+                "rancher/hardened-kubernetes:v1.21.3-rke2r1",
+                Some(ImageContent::AllComponents),
+            ),
+            (
+                "quay.io/coreos/hyperkube:v1.7.6_coreos.0",
+                Some(ImageContent::AllComponents),
+            ),
+            (
+                "k8s.gcr.io/hyperkube-amd64:v1.15.1",
+                Some(ImageContent::AllComponents),
+            ),
             ("registry.k8s.io/kops/kube-apiserver-healthcheck:1.30.0", None),
             ("iad.ocir.io/x/oke-public-kube-proxy@sha256:1755", None),
             ("gcr.io/p/my-kube-scheduler:1.0", None),
@@ -357,14 +375,14 @@ mod tests {
             ("", None),
             (
                 "rancher/rke2-cloud-provider:v1.29.3-build2",
-                Some(Runs::One(CloudControllerManager)),
+                Some(ImageContent::One(CloudControllerManager)),
             ),
             (
                 "hetznercloud/hcloud-cloud-controller-manager:v1.20.0",
-                Some(Runs::One(CloudControllerManager)),
+                Some(ImageContent::One(CloudControllerManager)),
             ),
         ] {
-            assert_eq!(Reference::parse(image).runs(), want, "{image}");
+            assert_eq!(ImageReference::parse(image).runs(), want, "{image}");
         }
     }
 
@@ -386,7 +404,7 @@ mod tests {
             ("x/hyperkube:v1.7.6_coreos.0", 7, "v1.7.6+coreos.0"),
             ("x/kube-proxy:1.32", 32, "1.32"),
         ] {
-            let version = Reference::parse(image).version().unwrap();
+            let version = ImageReference::parse(image).version().unwrap();
             assert_eq!(version.minor(), Minor::new(minor), "{image}");
             assert_eq!(version.raw(), raw);
         }
@@ -396,13 +414,13 @@ mod tests {
             "x/kube-proxy@sha256:ab",
             "x/kube-proxy:v0.31.8",
         ] {
-            assert_eq!(Reference::parse(image).version(), None, "{image}");
+            assert_eq!(ImageReference::parse(image).version(), None, "{image}");
         }
     }
 
     #[test]
     fn scheduler_plugins_write_the_minor_behind_a_zero() {
-        let version = |image: &str| Reference::parse(image).version();
+        let version = |image: &str| ImageReference::parse(image).version();
         let plugins = version("registry.k8s.io/scheduler-plugins/kube-scheduler:v0.31.8").unwrap();
         assert_eq!((plugins.minor(), plugins.release().patch), (Minor::new(31), 8));
         assert_eq!(plugins.raw(), "v0.31.8");
@@ -425,7 +443,7 @@ mod tests {
     #[test]
     fn only_clouds_that_follow_kubernetes_are_numbered_as_kubernetes() {
         let follows = |image: &str| {
-            Reference::parse(image).is_numbered_as_kubernetes(Component::CloudControllerManager)
+            ImageReference::parse(image).is_tagged_with_kubernetes_versions(Component::CloudControllerManager)
         };
         for image in [
             "registry.k8s.io/provider-aws/cloud-controller-manager:v1.31.0",
@@ -454,9 +472,9 @@ mod tests {
 
     #[test]
     fn only_well_known_names_are_known_paths() {
-        let known = Reference::parse("a.example/acme-cloud-controller-manager:v1").known_path();
+        let known = ImageReference::parse("a.example/acme-cloud-controller-manager:v1").known_path();
         assert_eq!(known.as_deref(), Some("other-cloud-controller-manager"));
         assert!(names_component("kube-proxy:v1.36.0") && !names_component("kube-dns:v1"));
-        assert!(!may_name_component(b"coredns:v1"));
+        assert!(!may_contain_component_image_name(b"coredns:v1"));
     }
 }

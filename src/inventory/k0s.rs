@@ -18,11 +18,11 @@ pub(crate) const LEASE_NAMESPACE: &str = "kube-node-lease";
 pub(crate) const LEASE_PREFIX: &str = "k0s-ctrl-";
 /// A controller's Lease is live if it was renewed at most this many seconds before the newest Lease.
 const LEASE_SECONDS: i64 = 60;
-/// The most `ControlNode`s and Leases that are accepted. Controllers are compared with each other, so their number is
-/// limited.
+/// The most `ControlNode`s and Leases of k0s that are accepted. Each controller is compared with every other, so their
+/// number is limited.
 const MOST_OBJECTS: usize = 2000;
 
-/// An object that shows a controller.
+/// An API object that shows that a k0s controller exists.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum K0sObject {
     ControlNode(Controller),
@@ -33,7 +33,7 @@ pub(crate) enum K0sObject {
     },
 }
 
-/// Whether the server or a kubelet has the version of k0s.
+/// Whether the version of the server or of any kubelet has the suffix of k0s.
 pub(crate) fn is_k0s(observed: &super::observed::Observed) -> bool {
     let servers = observed
         .versions
@@ -50,8 +50,8 @@ pub(crate) fn is_k0s(observed: &super::observed::Observed) -> bool {
         .any(|version| version.contains("+k0s") || version.contains("-k0s"))
 }
 
-/// Adds the controllers that these objects show. They replace those of a saved dump.
-pub(crate) fn add_controllers_from_objects(extras: &mut Extras, objects: Vec<K0sObject>) {
+/// Sets the k0s controllers in `extras` from these `ControlNode`s and Leases. They replace those of a saved dump.
+pub(crate) fn set_k0s_controllers_from_objects(extras: &mut Extras, objects: Vec<K0sObject>) {
     if objects.len().max(extras.controllers.len()) > MOST_OBJECTS {
         let detail = Some("it shows more controllers than any cluster has".to_owned());
         extras.controllers.clear();
@@ -87,7 +87,7 @@ fn controllers_from_objects(objects: Vec<K0sObject>) -> Vec<Controller> {
             .map(|(newest, own)| newest.duration_since(own));
         let is_live = age.is_some_and(|age| age.as_secs() <= LEASE_SECONDS);
         let mut is_known = false;
-        for controller in controllers.iter_mut().filter(|it| it.is_on(&hostname)) {
+        for controller in controllers.iter_mut().filter(|it| it.runs_on_host(&hostname)) {
             (controller.is_live, is_known) = (Some(is_live), true);
         }
         if is_live && !is_known {
@@ -107,12 +107,12 @@ fn controllers_from_objects(objects: Vec<K0sObject>) -> Vec<Controller> {
 impl Controller {
     /// Whether the controller runs on this host. Letter case is ignored, because a Node and a Lease have the host's name
     /// in lower case.
-    pub(crate) fn is_on(&self, host: &str) -> bool {
+    pub(crate) fn runs_on_host(&self, host: &str) -> bool {
         self.name.eq_ignore_ascii_case(host) || self.hostname.eq_ignore_ascii_case(host)
     }
 
     pub(crate) fn is_named_by(&self, selector: &NodeSelector) -> bool {
-        matches!(selector, NodeSelector::Node(name) if self.is_on(name))
+        matches!(selector, NodeSelector::Node(name) if self.runs_on_host(name))
     }
 
     pub(crate) fn parsed_version(&self) -> Option<Version> {
@@ -121,19 +121,19 @@ impl Controller {
 
     /// Whether one of these instances is the controller's kube-apiserver.
     pub(crate) fn has_apiserver_among(&self, instances: &[Instance]) -> bool {
-        instances.iter().any(|it| self.has_apiserver_instance(it))
+        instances.iter().any(|it| self.is_own_apiserver(it))
     }
 
-    fn has_apiserver_instance(&self, instance: &Instance) -> bool {
+    fn is_own_apiserver(&self, instance: &Instance) -> bool {
         instance.component == Component::KubeApiserver
-            && instance.node.as_ref().is_some_and(|it| self.is_on(it))
+            && instance.node.as_ref().is_some_and(|it| self.runs_on_host(it))
     }
 }
 
-/// Adds the kube-apiservers of the running controllers. A single controller may have no Lease, and then runs if it can
-/// be the one that answered `/version` with `version_endpoint_release`. Only a `ControlNode` shows the build, so it also
-/// completes the version of a kubelet.
-pub(super) fn add_apiservers(
+/// Adds a kube-apiserver to `instances` for each running k0s controller. The only controller of a cluster may have no
+/// Lease; it counts as running if its version fits `version_endpoint_release`, the answer of `/version`. Only a
+/// `ControlNode` shows the k0s build number, so its version also replaces one that was taken from a kubelet.
+pub(super) fn add_apiservers_of_k0s_controllers(
     instances: &mut Vec<Instance>,
     controllers: &[Controller],
     nodes: &[Node],
@@ -144,7 +144,7 @@ pub(super) fn add_apiservers(
         let Some(version) = controller.parsed_version() else {
             continue;
         };
-        let is_its = |other: Release| other.may_be(Release::of(&version));
+        let is_its = |other: Release| other.may_equal(Release::of(&version));
         if !controller
             .is_live
             .unwrap_or(controllers.len() == 1 && version_endpoint_release.is_some_and(is_its))
@@ -153,7 +153,7 @@ pub(super) fn add_apiservers(
         }
         if let Some(own) = instances[..known]
             .iter_mut()
-            .find(|it| controller.has_apiserver_instance(it))
+            .find(|it| controller.is_own_apiserver(it))
         {
             if own.from == InstanceSource::ServerNode
                 && own.version.as_ref().map(Release::of).is_some_and(is_its)
@@ -162,7 +162,7 @@ pub(super) fn add_apiservers(
             }
             continue;
         }
-        let node = nodes.iter().find(|node| controller.is_on(&node.name));
+        let node = nodes.iter().find(|node| controller.runs_on_host(&node.name));
         instances.push(Instance {
             component: Component::KubeApiserver,
             name: controller.name.clone(),

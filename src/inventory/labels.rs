@@ -9,7 +9,7 @@ use foldhash::HashSet;
 use super::{platform, pool};
 pub(crate) use pool::{ROLE_PREFIX, ROLE_VALUE};
 
-/// The label with a node's host name, which a rollout list may use.
+/// The label with a node's host name, by which `--rollout` may name the node.
 pub(crate) const HOSTNAME: &str = "kubernetes.io/hostname";
 /// The label of the zone, and its former name.
 pub(crate) const ZONES: [&str; 2] = [
@@ -94,32 +94,33 @@ const POD_LABELS: [&str; 8] = [
     "apiserver.kubernetes.io/identity",
 ];
 
-/// All label keys that the product reads.
+/// All label keys that this program reads.
 static LABELS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
     (NODE_LABELS.into_iter())
         .chain(POD_LABELS)
         .chain(crate::platforms::local::MINIKUBE_LABELS)
         .chain(pool::pool_label_keys())
-        .chain(platform::node_label_keys())
+        .chain(platform::platform_node_label_keys())
         .collect()
 });
 
-/// All annotation keys that the product reads.
+/// All annotation keys that this program reads.
 static ANNOTATIONS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
     ([KWOK, OWNER_KIND, MIRROR, CONFIG_SOURCE].into_iter())
         .chain(pool::pool_annotation_keys())
-        .chain(platform::node_annotation_keys())
-        .chain(platform::pod_annotation_keys())
+        .chain(platform::platform_node_annotation_keys())
+        .chain(platform::platform_pod_annotation_keys())
         .collect()
 });
 
-/// The keys of labels and annotations to keep: those that the product reads, and those that flags name.
+/// The keys of the labels and annotations to keep when objects are decoded: those that this program reads, and those that
+/// flags name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Wanted {
+pub struct WantedMetadataKeys {
     extra: BTreeSet<String>,
 }
 
-impl Wanted {
+impl WantedMetadataKeys {
     pub fn new(extra: impl IntoIterator<Item = String>) -> Self {
         Self {
             extra: extra.into_iter().collect(),
@@ -135,8 +136,8 @@ impl Wanted {
     }
 }
 
-/// Whether a taint with that key is one of those with which servers usually keep workloads away.
-pub(crate) fn is_server_taint(key: &str) -> bool {
+/// Whether a taint with that key is one with which control plane and etcd nodes usually keep workloads away.
+pub(crate) fn is_control_plane_taint(key: &str) -> bool {
     key == "CriticalAddonsOnly"
         || matches!(
             key.strip_prefix(ROLE_PREFIX),
@@ -144,12 +145,14 @@ pub(crate) fn is_server_taint(key: &str) -> bool {
         )
 }
 
-pub(crate) fn is_known_taint(key: &str) -> bool {
-    is_virtual_taint(key) || is_server_taint(key) || [SCALE_DOWN_TAINT, SHUTDOWN_TAINT].contains(&key)
+pub(crate) fn is_taint_with_known_meaning(key: &str) -> bool {
+    is_virtual_node_taint(key)
+        || is_control_plane_taint(key)
+        || [SCALE_DOWN_TAINT, SHUTDOWN_TAINT].contains(&key)
 }
 
 /// Whether a taint with that key shows a virtual node.
-pub(crate) fn is_virtual_taint(key: &str) -> bool {
+pub(crate) fn is_virtual_node_taint(key: &str) -> bool {
     key == VIRTUAL_KUBELET_TAINT
 }
 
@@ -159,7 +162,7 @@ mod tests {
 
     #[test]
     fn keys_that_tell_something_are_kept_and_the_rest_is_not() {
-        let wanted = Wanted::new(["team".to_owned()]);
+        let wanted = WantedMetadataKeys::new(["team".to_owned()]);
         for key in [
             "component",
             "k8s-app",
@@ -187,12 +190,12 @@ mod tests {
 
     #[test]
     fn annotations_and_taints_are_kept_by_their_own_lists() {
-        let wanted = Wanted::new(["team".to_owned()]);
+        let wanted = WantedMetadataKeys::new(["team".to_owned()]);
         assert!(wanted.annotation("kwok.x-k8s.io/node"));
         assert!(wanted.annotation("kubernetes.io/config.mirror"));
         assert!(!wanted.annotation("team"), "flags name labels");
         assert!(!wanted.annotation("kubectl.kubernetes.io/last-applied-configuration"));
-        assert!(is_virtual_taint("virtual-kubelet.io/provider"));
-        assert!(!is_virtual_taint("node.kubernetes.io/not-ready"));
+        assert!(is_virtual_node_taint("virtual-kubelet.io/provider"));
+        assert!(!is_virtual_node_taint("node.kubernetes.io/not-ready"));
     }
 }

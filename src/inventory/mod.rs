@@ -40,11 +40,12 @@ pub(crate) mod tests;
 pub(crate) mod unlisted;
 pub mod version;
 
-pub use cluster::{Inventory, SetAside, WhySetAside};
+pub use cluster::{Inventory, SetAsidePod, WhySetAside};
 pub use component::{Instance, InstanceSource};
 pub use node::{
-    Binding, BindingKind, KubeProxy, Kubelet, Node, ProxyUnit, Standing, Unread, VirtualNode, Workload,
+    ApiserverBinding, BindingKind, KubeProxy, Kubelet, Node, NodeStanding, ProxyUpgradeUnit,
+    UnreadVersionEffect, VirtualNode, Workload,
 };
 #[cfg(feature = "live")]
-pub(crate) use reading::has_no_pods;
+pub(crate) use reading::lacks_kube_system_pods;
 pub use reading::{ReadOptions, read};

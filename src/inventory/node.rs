@@ -5,12 +5,12 @@ use std::fmt;
 
 use compact_str::CompactString;
 
-use super::component::{Component, Instance, Outside};
+use super::component::{Component, DaemonSetOutsideKubeSystem, Instance};
 use super::machine::Machine;
 use super::observed::Owner;
 use super::pool::PoolSource;
 use super::version::{Minor, Version};
-use crate::platforms::Upgraders;
+use crate::platforms::UpgradersOfNode;
 
 /// A node and its components.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -18,7 +18,7 @@ use crate::platforms::Upgraders;
 pub struct Node {
     pub name: String,
     pub pool: Option<String>,
-    /// The label that names the pool.
+    /// The kind of label from which `pool` was taken.
     pub pool_source: Option<PoolSource>,
     /// The roles from the node's `node-role.kubernetes.io/` labels, sorted.
     pub roles: Vec<String>,
@@ -33,59 +33,61 @@ pub struct Node {
     pub zone: Option<String>,
     /// Whether the node runs on AWS Fargate, where the pods are recreated instead of upgrading the node.
     pub fargate: bool,
-    /// Other names that a rollout list may use for the node: the hostname label and the address of type Hostname.
+    /// Other names by which `--rollout` may name the node: the hostname label and the address of type Hostname.
     pub aliases: Vec<String>,
-    /// The labels that selectors need.
+    /// The labels that were kept: those that this program reads, and those that selectors on the command line name.
     pub labels: Vec<(String, String)>,
     pub kubelet: Kubelet,
-    /// The node's kube-proxies that were not set aside, sorted by pod name.
+    /// The node's kube-proxies, sorted by pod name. Pods whose version does not count, such as ended ones, are left out.
     pub proxies: Vec<KubeProxy>,
     pub runtime: Option<String>,
     /// How the kubelet is tied to the node's kube-apiserver; `None` unless the two are upgraded together.
-    pub binding: Option<Binding>,
+    pub binding: Option<ApiserverBinding>,
     pub machine: Machine,
-    /// Whether the node is a server, a worker, or leaving. This field and those below depend on the whole cluster: see
-    /// [`Inventory::settled`](super::Inventory::settled).
-    pub standing: Standing,
-    /// Whether the node is a server that must run a kube-apiserver: it has the role for that, or such a pod.
+    /// Whether the node hosts the control plane or etcd, is a worker, or is being removed or stopped. This field and
+    /// those below depend on the whole cluster: see [`Inventory::settled`](super::Inventory::settled).
+    pub standing: NodeStanding,
+    /// Whether the node must run a kube-apiserver: it has a control plane role, or such a pod.
     pub has_apiserver: bool,
-    pub upgraders: Upgraders,
+    pub upgraders: UpgradersOfNode,
 }
 
-/// The part that a node has in the cluster, which decides whether it must run.
+/// Whether a node hosts the control plane or is a worker, and whether it is going away. This decides whether it must be
+/// Ready.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Standing {
-    /// A host of the control plane or of etcd. It must run, also if it is excluded or being removed.
+pub enum NodeStanding {
+    /// A host of the control plane or of etcd. It must be Ready, even if it is excluded or being removed.
     Server,
     #[default]
     Worker,
-    /// A worker that is being removed. Neither it nor its kube-proxy must run.
+    /// A worker that is being removed. It need not be Ready, and its kube-proxy need not run.
     Removed,
-    /// A worker that was stopped on purpose. Neither it nor its kube-proxy must run.
+    /// A worker that was stopped on purpose. It need not be Ready, and its kube-proxy need not run.
     Stopped,
 }
 
 impl Node {
-    pub(crate) fn is_server(&self) -> bool {
-        self.standing == Standing::Server
+    pub(crate) fn is_control_plane_or_etcd_host(&self) -> bool {
+        self.standing == NodeStanding::Server
     }
 
-    pub(crate) const fn is_leaving(&self) -> bool {
-        matches!(self.standing, Standing::Removed | Standing::Stopped)
+    pub(crate) const fn is_being_removed_or_stopped(&self) -> bool {
+        matches!(self.standing, NodeStanding::Removed | NodeStanding::Stopped)
     }
 
-    /// Whether the node is judged, and is neither being removed nor stopped on purpose.
+    /// Whether the node should be Ready: it is not virtual, not excluded, not being removed and not stopped on purpose.
     pub(crate) fn is_expected_to_run(&self) -> bool {
-        self.is_judged() && !self.is_leaving()
+        self.is_judged() && !self.is_being_removed_or_stopped()
     }
 
-    /// Whether this is a worker whose kubelet is newer than `oldest_apiserver`, so that pods may not start there.
-    /// A server never is: it is ahead in each ordinary upgrade, and kubeadm's test pod may need it.
-    pub(crate) fn is_too_new(&self, oldest_apiserver: Minor) -> bool {
-        self.kubelet_minor() > Some(oldest_apiserver) && !self.is_server()
+    /// Whether this is a worker whose kubelet is newer than `oldest_apiserver`, so that pods may not start there. Always
+    /// false for a control plane or etcd node: it is ahead in each ordinary upgrade, and kubeadm's test pod may need it.
+    pub(crate) fn is_worker_newer_than(&self, oldest_apiserver: Minor) -> bool {
+        self.kubelet_minor() > Some(oldest_apiserver) && !self.is_control_plane_or_etcd_host()
     }
 
-    /// Whether the node has a control-plane role. A label can be lost, so the stages after reading ask `has_apiserver`.
+    /// Whether the node has a control plane role label. A label can be lost, so once the inventory is built, use the
+    /// field `has_apiserver` instead.
     pub fn is_control_plane(&self) -> bool {
         let mut roles = self.roles.iter();
         roles.any(|role| matches!(role.as_str(), "control-plane" | "master" | "controlplane"))
@@ -100,9 +102,13 @@ impl Node {
         self.os.as_deref() == Some("windows")
     }
 
-    /// The value of a label that the decoders always keep. For a key from a flag or from another node, search `labels`.
+    /// The value of a label that is always kept when Nodes are decoded. For a key from a flag or from another node,
+    /// search `labels`.
     pub(crate) fn label(&self, key: &'static str) -> Option<&str> {
-        debug_assert!(super::labels::Wanted::default().label(key), "{key} is not kept");
+        debug_assert!(
+            super::labels::WantedMetadataKeys::default().label(key),
+            "{key} is not kept"
+        );
         let found = self.labels.iter().find(|(own, _)| own == key);
         found.map(|(_, value)| value.as_str())
     }
@@ -129,14 +135,14 @@ impl Node {
     /// Whether the node's kubelet and static kube-proxies are upgraded together with its kube-apiserver in a control
     /// plane upgrade. That is so while all of them run the (effective) minor of that kube-apiserver.
     pub fn is_bound(&self) -> bool {
-        let Some(Binding {
+        let Some(ApiserverBinding {
             apiserver: Some(own), ..
         }) = self.binding
         else {
             return false;
         };
         let is_own = |version: &Option<Version>| version.as_ref().is_some_and(|it| it.minor() == own);
-        let mut statics = (self.proxies.iter()).filter(|proxy| proxy.unit == ProxyUnit::Static);
+        let mut statics = (self.proxies.iter()).filter(|proxy| proxy.unit == ProxyUpgradeUnit::Static);
         is_own(&self.kubelet.version) && statics.all(|proxy| is_own(&proxy.version))
     }
 }
@@ -145,7 +151,7 @@ impl Node {
 pub struct Kubelet {
     /// The version that the node reports, unchanged.
     pub raw: Option<String>,
-    /// The version, if it could be parsed.
+    /// The kubelet's version; `None` if the node reports none that can be parsed.
     pub version: Option<Version>,
 }
 
@@ -161,42 +167,41 @@ pub enum VirtualNode {
     Eklet,
 }
 
-/// A kube-proxy pod that was not set aside.
+/// A kube-proxy pod whose version counts for the skew check, unlike that of an ended or replaced one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KubeProxy {
     pub pod: String,
     pub node: Option<String>,
     pub version: Option<Version>,
-    /// Whether the unread version makes the verdict unknown; `None` if the version is read.
-    pub unread: Option<Unread>,
-    /// The version that the pod will run, if its container is only starting. It counts only for future states: see
-    /// [`Self::running_or_starting_version`].
+    /// If the pod's version could not be read, whether that makes the verdict unknown; `None` if it was read.
+    pub unread: Option<UnreadVersionEffect>,
+    /// The version that the pod will run, if its container is only starting. It counts only when the cluster after an
+    /// upgrade is judged: see [`Self::running_or_starting_version`].
     pub starting: Option<Version>,
     /// The image in the pod's spec.
     pub image: Option<String>,
     /// How the kube-proxy is upgraded.
-    pub unit: ProxyUnit,
+    pub unit: ProxyUpgradeUnit,
 }
 
-/// The effect of an unread version on the verdict.
+/// What it means for the verdict that a kube-proxy's version could not be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Unread {
-    /// The unread version is reported, and the verdict does not change.
+pub enum UnreadVersionEffect {
+    /// The missing version is reported, and the verdict does not change.
     Optional,
-    /// The unread version makes the verdict unknown.
+    /// The missing version makes the verdict unknown.
     Required,
 }
 
 /// How a kube-proxy is upgraded.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub enum ProxyUnit {
+pub enum ProxyUpgradeUnit {
     /// The kube-proxy is a static pod, and is upgraded together with its node.
     Static,
     /// The kube-proxy is upgraded at once with all pods of its workload, nearly always a DaemonSet.
     Workload(Owner),
-    /// The kube-proxy is upgraded with all pods of a DaemonSet outside the component namespaces, which no platform is
-    /// known to manage.
-    Outside(Outside),
+    /// The kube-proxy is upgraded with all pods of a DaemonSet outside kube-system, which no platform is known to manage.
+    Outside(DaemonSetOutsideKubeSystem),
     /// How the kube-proxy is upgraded is unknown, because the pod has no owner.
     Lone,
 }
@@ -205,8 +210,9 @@ pub enum ProxyUnit {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Workload {
     Owned(Owner),
-    Outside(Outside),
-    /// Pods without an owner, from a trimmed dump, whose names begin with this stem.
+    Outside(DaemonSetOutsideKubeSystem),
+    /// kube-proxy pods whose owner is unknown because the dump's fields were trimmed. They are grouped by this common
+    /// prefix of their names.
     Stem(CompactString),
 }
 
@@ -214,7 +220,9 @@ impl fmt::Display for Workload {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Owned(Owner { kind, name }) => write!(f, "{kind} {name}"),
-            Self::Outside(Outside { namespace, name }) => write!(f, "DaemonSet {namespace}/{name}"),
+            Self::Outside(DaemonSetOutsideKubeSystem { namespace, name }) => {
+                write!(f, "DaemonSet {namespace}/{name}")
+            }
             Self::Stem(stem) => write!(f, "{stem} (owner unknown)"),
         }
     }
@@ -222,14 +230,14 @@ impl fmt::Display for Workload {
 
 impl Workload {
     /// Whether this workload is one of these DaemonSets.
-    pub(crate) fn is_one_of(&self, daemon_sets: &[&str]) -> bool {
+    pub(crate) fn is_daemon_set_named_in(&self, daemon_sets: &[&str]) -> bool {
         matches!(self, Self::Owned(Owner { kind, name }) if kind == "DaemonSet" && daemon_sets.contains(&name.as_str()))
     }
 }
 
 impl KubeProxy {
-    /// The version that the kube-proxy runs, else the one that it is starting. Everything about future states uses this:
-    /// rules, cells, plan and advice.
+    /// The version that the kube-proxy runs, else the one that it is starting. Whatever looks at the cluster after an
+    /// upgrade uses this: the skew rules, the table, the plan and the advice.
     pub(crate) fn running_or_starting_version(&self) -> Option<&Version> {
         self.version.as_ref().or(self.starting.as_ref())
     }
@@ -237,10 +245,10 @@ impl KubeProxy {
     /// The workload whose pods are updated together with this kube-proxy; `None` for a static pod.
     pub fn workload(&self) -> Option<Workload> {
         match &self.unit {
-            ProxyUnit::Static => None,
-            ProxyUnit::Workload(owner) => Some(Workload::Owned(owner.clone())),
-            ProxyUnit::Outside(own) => Some(Workload::Outside(own.clone())),
-            ProxyUnit::Lone => {
+            ProxyUpgradeUnit::Static => None,
+            ProxyUpgradeUnit::Workload(owner) => Some(Workload::Owned(owner.clone())),
+            ProxyUpgradeUnit::Outside(own) => Some(Workload::Outside(own.clone())),
+            ProxyUpgradeUnit::Lone => {
                 let (pod, node) = (self.pod.as_str(), self.node.as_deref());
                 let before_node = node.and_then(|node| pod.strip_suffix(node)?.strip_suffix('-'));
                 let stem = before_node.or_else(|| Some(pod.rsplit_once('-')?.0));
@@ -250,13 +258,13 @@ impl KubeProxy {
     }
 }
 
-/// A control-plane node whose kubelet is upgraded together with its kube-apiserver. It is *bound* only while both run
-/// the same minor ([`Node::is_bound`](super::Node::is_bound)): a node that lags behind is first upgraded like any
-/// other.
+/// The tie between a control plane node's kubelet and its kube-apiserver, which are upgraded together. It holds only
+/// while both run the same minor ([`Node::is_bound`](super::Node::is_bound)): a node that lags behind is first upgraded
+/// like any other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Binding {
+pub struct ApiserverBinding {
     pub kind: BindingKind,
-    /// The effective minor of the node's own kube-apiserver, from its pod, else from `/version`.
+    /// The minor of the node's own kube-apiserver (the emulated one, if any), from its pod, else from `/version`.
     pub apiserver: Option<Minor>,
 }
 
@@ -265,20 +273,21 @@ pub struct Binding {
 pub enum BindingKind {
     /// A single binary contains the kubelet and the kube-apiserver: k3s, RKE2, `MicroK8s`, k0s.
     OneBinary,
-    /// kOps replaces the machine, or OpenShift its operating system.
+    /// The upgrade replaces the machine (kOps) or its operating system (OpenShift), and so both components.
     KopsMachine,
-    /// Cluster API replaces the machine. Below 1.33 its new kubelet may meet an older kube-apiserver.
+    /// Cluster API replaces the machine, and so both kubelet and kube-apiserver. Below 1.33 the new kubelet may connect
+    /// to an older kube-apiserver.
     ClusterApiMachine,
     /// Kubespray drains the node, and upgrades the kubelet and the kube-apiserver in place.
     KubesprayPlay,
 }
 
-/// Sets [`Binding::apiserver`] of each node with a binding to the minor of its own kube-apiserver; `answered` are the
-/// minors of `/version`.
-pub(super) fn set_apiserver_minors_of_bound_nodes(
+/// For each node whose kubelet is upgraded with its kube-apiserver, sets [`ApiserverBinding::apiserver`] to that
+/// kube-apiserver's minor. If no instance names the node, the minor is chosen from `version_endpoint_minors`.
+pub(super) fn record_own_apiserver_minor_on_nodes(
     nodes: &mut [Node],
     instances: &[Instance],
-    answered: BTreeSet<Minor>,
+    version_endpoint_minors: BTreeSet<Minor>,
 ) {
     let mut on_node: BTreeMap<&str, Minor> = BTreeMap::new();
     let mut anywhere = BTreeSet::new();
@@ -295,7 +304,11 @@ pub(super) fn set_apiserver_minors_of_bound_nodes(
             *oldest = minor.min(*oldest);
         }
     }
-    let elsewhere = if answered.is_empty() { anywhere } else { answered };
+    let elsewhere = if version_endpoint_minors.is_empty() {
+        anywhere
+    } else {
+        version_endpoint_minors
+    };
     for node in nodes {
         let kubelet = node.kubelet.version.as_ref().map(Version::minor);
         if let Some(binding) = &mut node.binding {

@@ -10,19 +10,19 @@ use serde::{Deserialize, Serialize};
 
 use super::component::COMPONENT_NAMESPACE;
 use super::extras::Extras;
-use super::health::{NotRunning, OperatorState, Trouble};
+use super::health::{NotRunningStatus, OperatorConditionText, OperatorState};
 use super::labels::HOSTNAME;
-use super::os_image::{OsImage, Release};
+use super::os_image::{OsImage, OsOrKernelVersion};
 use super::read_gap::{FilePlace, ReadFault, ReadGap, Resource, Sample, UnreadableObject};
 use super::taint::Taint;
-use crate::platforms::kept_argument;
+use crate::platforms::apiserver_argument_kept_by_redaction;
 
 /// The text, or `None` if it is empty.
 pub(crate) fn non_empty(text: Option<&str>) -> Option<&str> {
     text.filter(|text| !text.is_empty())
 }
 
-/// Everything that was read of one cluster.
+/// The raw objects and answers that were read from one cluster or dump, before they are turned into an inventory.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Observed {
     /// Where the objects come from. This decides what a missing object means.
@@ -51,8 +51,8 @@ pub struct Observed {
 }
 
 impl Observed {
-    /// The gaps of all reads. If a hosted control plane is judged, the gaps of the hosting cluster's other objects are
-    /// left out.
+    /// All failed or incomplete reads. If a hosted control plane is checked, those of the hosting cluster's Nodes, Leases
+    /// and ClusterOperators are left out.
     pub fn unread(&self) -> Vec<ReadGap> {
         let hosted = non_empty(self.hosted.as_deref());
         let mut unread = self.gaps.clone();
@@ -77,7 +77,7 @@ pub enum Origin {
 /// The extra connections that asked for `/version`, in order to reach the other kube-apiservers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Connections {
-    /// How many additional connections were opened; the first one is not counted.
+    /// How many extra connections were opened to ask for `/version`; the run's first connection is not counted.
     pub tried: usize,
     pub answered: usize,
 }
@@ -85,7 +85,7 @@ pub struct Connections {
 /// The result of a list request.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Listing<T> {
-    /// The list was not requested, and nothing follows from that.
+    /// The list was not requested, which says nothing about whether such objects exist.
     #[default]
     NotAsked,
     /// The request was refused or failed, or the resource does not exist.
@@ -132,7 +132,7 @@ impl<T> Listing<T> {
         }
     }
 
-    /// The gaps of this list.
+    /// What is missing from this list: a failed request, missing pages, or objects that could not be decoded.
     pub fn unread(&self, resource: Resource, namespace: Option<&str>) -> Vec<ReadGap> {
         let failed = |read: usize, fault: &ReadFault| ReadGap::Failed {
             resource,
@@ -167,7 +167,7 @@ impl<T> Listing<T> {
 /// A kube-apiserver's answer to `/version`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct VersionAnswer {
-    /// `gitVersion`, or `v` + `major.minor` without it.
+    /// The server's version: the field `gitVersion`, or `vMAJOR.MINOR` if the answer lacks that field.
     pub git_version: String,
     pub emulation: Option<(String, String)>,
     pub min_compatibility: Option<(String, String)>,
@@ -180,12 +180,12 @@ pub struct Meta {
     pub namespace: Option<String>,
     pub uid: Option<String>,
     pub resource_version: Option<String>,
-    /// The wanted labels ([`super::labels`]), sorted by key.
+    /// The labels that were kept ([`super::labels`]), sorted by key.
     pub labels: Vec<(String, String)>,
-    /// The wanted annotations, sorted by key.
+    /// The annotations that were kept ([`super::labels`]), sorted by key.
     pub annotations: Vec<(String, String)>,
     pub deleting: bool,
-    /// The controlling owner, or the first.
+    /// The owner reference with `controller: true`, else the first one.
     pub owner: Option<Owner>,
 }
 
@@ -234,7 +234,7 @@ impl Owner {
 pub struct ObservedNode {
     pub meta: Meta,
     pub cordoned: bool,
-    /// The taints in `spec.taints` that [matter](Taint::new_if_relevant).
+    /// The taints in `spec.taints` that have a known meaning or keep pods away ([`Taint::new_if_relevant`]).
     pub taints: Vec<Taint>,
     /// Whether `taints` is known to be complete, because the object is whole: it has a `uid` and a `spec`.
     pub shows_taints: bool,
@@ -244,19 +244,19 @@ pub struct ObservedNode {
     pub runtime_version: Option<String>,
     pub os: Option<String>,
     /// The start of `status.nodeInfo.osImage`, where it shows a platform
-    /// ([`platform_prefix_of`](super::platform::platform_prefix_of)).
+    /// ([`os_image_prefix_identifying_platform`](super::platform::os_image_prefix_identifying_platform)).
     pub os_image: Option<String>,
-    /// `status.nodeInfo.osImage`, if it names a known system.
+    /// `status.nodeInfo.osImage`, parsed, if it names a known operating system.
     pub system: Option<OsImage>,
-    /// The start of `status.nodeInfo.osImage`, if it shows a product for laptops.
+    /// The start of `status.nodeInfo.osImage`, if it shows a local development cluster, such as Docker Desktop or k3d.
     pub laptop_image: Option<&'static str>,
-    pub kernel: Option<Release>,
-    /// Whether `spec.providerID` shows a node of kind.
+    pub kernel: Option<OsOrKernelVersion>,
+    /// Whether `spec.providerID` shows a node of kind (Kubernetes in Docker).
     pub is_of_kind: bool,
     /// The address of type Hostname.
     pub hostname: Option<String>,
-    /// The names of component images on the node that connect a digest with a tag. Each entry has all names of one
-    /// image.
+    /// The component images in `status.images`, which show the tag that belongs to a digest. Each entry has all names of
+    /// one image.
     pub images: Vec<Vec<String>>,
 }
 
@@ -310,21 +310,21 @@ pub struct ObservedContainer {
 
 impl ObservedContainer {
     /// The container's arguments, with a shell command among them split into its words.
-    pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn argument_words(&self) -> impl Iterator<Item = &str> {
         self.arguments.iter().flat_map(|it| it.split_whitespace())
     }
 
-    /// The arguments to keep: only those that the product reads, because others may contain secrets. The placeholder
-    /// `component` comes first if there were any arguments.
-    pub(crate) fn kept_arguments(&self) -> Vec<String> {
+    /// The arguments to keep: only those that this program reads, because others may contain secrets. If there were any
+    /// arguments, the word `component` comes first, in place of the program's name.
+    pub(crate) fn arguments_safe_to_keep(&self) -> Vec<String> {
         const FLAG: &str = "--emulated-version";
-        let mut words = self.words();
+        let mut words = self.argument_words();
         let mut kept = Vec::new();
         if !self.arguments.is_empty() {
             kept.push("component".to_owned());
         }
         while let Some(word) = words.next() {
-            if word.starts_with(FLAG) || kept_argument(word).is_some() {
+            if word.starts_with(FLAG) || apiserver_argument_kept_by_redaction(word).is_some() {
                 kept.push(word.to_owned());
                 if word == FLAG {
                     kept.extend(words.next().map(str::to_owned));
@@ -351,7 +351,7 @@ pub struct ContainerStatus {
     pub running: bool,
     pub terminated: bool,
     pub has_last_state: bool,
-    pub not_running: Option<NotRunning>,
+    pub not_running: Option<NotRunningStatus>,
 }
 
 /// The Lease that a running apiserver renews.
@@ -369,8 +369,8 @@ pub struct ObservedOperator {
     pub versions: Vec<(String, String)>,
     /// Whether the operator's condition Progressing is True.
     pub progressing: bool,
-    /// The conditions that stop an upgrade, in the order of their states.
-    pub troubles: Vec<(OperatorState, Trouble)>,
+    /// The operator's conditions that stop an upgrade, each with its reason and message, sorted by [`OperatorState`].
+    pub troubles: Vec<(OperatorState, OperatorConditionText)>,
 }
 
 /// How long before the newest renewal a live Lease may have been renewed. Apiservers renew their Lease every ten seconds.
@@ -395,7 +395,7 @@ pub(crate) fn count_live_leases(leases: &[ObservedLease]) -> Option<usize> {
     (live > 0).then_some(live)
 }
 
-/// The hosts that the Leases name, and whether each has a live one.
+/// For each host that a Lease names, whether it has a live Lease: one renewed within a minute of the newest renewal.
 pub(crate) fn lease_liveness_by_host(leases: &[ObservedLease]) -> BTreeMap<String, bool> {
     let mut hosts = BTreeMap::new();
     for (lease, is_live) in leases_with_liveness(leases) {

@@ -4,9 +4,9 @@
 use std::fmt;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum System {
+pub(crate) enum OperatingSystem {
     AmazonLinux,
-    /// Container-Optimized OS. Its name shows no release, which is then 0.
+    /// Google's Container-Optimized OS. Its `osImage` has no version number, so its version is recorded as 0.
     Cos,
     Debian,
     /// Red Hat Enterprise Linux, or a rebuild of it.
@@ -20,35 +20,44 @@ pub(crate) enum System {
     WindowsServer,
 }
 
-/// How `osImage` names a system: the text before the release, and the text that is written after it.
-const NAMES: [(System, &str, &str); 17] = [
-    (System::AmazonLinux, "Amazon Linux ", ""),
-    (System::Cos, "Container-Optimized OS", ""),
-    (System::Debian, "Debian GNU/Linux ", ""),
-    (System::EnterpriseLinux, "AlmaLinux ", ""),
-    (System::EnterpriseLinux, "CentOS Linux ", ""),
-    (System::EnterpriseLinux, "CentOS Stream ", ""),
-    (System::EnterpriseLinux, "Oracle Linux Server ", ""),
-    (System::EnterpriseLinux, "Red Hat Enterprise Linux ", ""),
-    (System::EnterpriseLinux, "Red Hat Enterprise Linux Server ", ""),
-    (System::EnterpriseLinux, "Rocky Linux ", ""),
-    (System::Fedora, "Fedora ", ""),
-    (System::Flatcar, "Flatcar Container Linux by Kinvolk ", ""),
-    (System::Sles, "SUSE Linux Enterprise Server ", ""),
-    (System::Talos, "Talos (v", ")"),
-    (System::Talos, "Talos Enterprise (v", ")"),
-    (System::Ubuntu, "Ubuntu ", ""),
-    (System::WindowsServer, "Windows Server ", ""),
+/// How `osImage` names each operating system: the text before its version number, and the text to print after that
+/// number.
+const NAMES: [(OperatingSystem, &str, &str); 17] = [
+    (OperatingSystem::AmazonLinux, "Amazon Linux ", ""),
+    (OperatingSystem::Cos, "Container-Optimized OS", ""),
+    (OperatingSystem::Debian, "Debian GNU/Linux ", ""),
+    (OperatingSystem::EnterpriseLinux, "AlmaLinux ", ""),
+    (OperatingSystem::EnterpriseLinux, "CentOS Linux ", ""),
+    (OperatingSystem::EnterpriseLinux, "CentOS Stream ", ""),
+    (OperatingSystem::EnterpriseLinux, "Oracle Linux Server ", ""),
+    (OperatingSystem::EnterpriseLinux, "Red Hat Enterprise Linux ", ""),
+    (
+        OperatingSystem::EnterpriseLinux,
+        "Red Hat Enterprise Linux Server ",
+        "",
+    ),
+    (OperatingSystem::EnterpriseLinux, "Rocky Linux ", ""),
+    (OperatingSystem::Fedora, "Fedora ", ""),
+    (
+        OperatingSystem::Flatcar,
+        "Flatcar Container Linux by Kinvolk ",
+        "",
+    ),
+    (OperatingSystem::Sles, "SUSE Linux Enterprise Server ", ""),
+    (OperatingSystem::Talos, "Talos (v", ")"),
+    (OperatingSystem::Talos, "Talos Enterprise (v", ")"),
+    (OperatingSystem::Ubuntu, "Ubuntu ", ""),
+    (OperatingSystem::WindowsServer, "Windows Server ", ""),
 ];
 
-/// The first one or two numbers of a version.
+/// The major and, if there is one, the minor version of an operating system or a kernel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Release {
+pub struct OsOrKernelVersion {
     pub(crate) major: u16,
     pub(crate) minor: Option<u16>,
 }
 
-impl Release {
+impl OsOrKernelVersion {
     pub(crate) const fn new(major: u16, minor: u16) -> Self {
         Self {
             major,
@@ -71,18 +80,18 @@ impl Release {
     }
 }
 
-impl fmt::Display for Release {
+impl fmt::Display for OsOrKernelVersion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.major)?;
         self.minor.map_or(Ok(()), |minor| write!(f, ".{minor}"))
     }
 }
 
-/// A known system with its release. It is displayed as an `osImage` that is read as the same value.
+/// A known operating system with its version, from a Node's `osImage`. Parsing its displayed text gives the same value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct OsImage {
-    pub(crate) system: System,
-    pub(crate) release: Release,
+    pub(crate) system: OperatingSystem,
+    pub(crate) release: OsOrKernelVersion,
     name: (&'static str, &'static str),
 }
 
@@ -93,12 +102,12 @@ impl OsImage {
             Some(Self {
                 system,
                 release: match system {
-                    System::Cos => Release {
+                    OperatingSystem::Cos => OsOrKernelVersion {
                         major: 0,
                         minor: None,
                     },
-                    System::Sles => Release::parse(&rest.replacen(" SP", ".", 1))?,
-                    _ => Release::parse(rest)?,
+                    OperatingSystem::Sles => OsOrKernelVersion::parse(&rest.replacen(" SP", ".", 1))?,
+                    _ => OsOrKernelVersion::parse(rest)?,
                 },
                 name: (before, after),
             })
@@ -110,9 +119,9 @@ impl fmt::Display for OsImage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (before, after) = self.name;
         match (self.system, self.release.minor) {
-            (System::Cos, _) => f.write_str(before),
-            (System::Ubuntu, Some(month)) => write!(f, "{before}{}.{month:02}", self.release.major),
-            (System::Sles, Some(pack)) if self.release.major < 16 => {
+            (OperatingSystem::Cos, _) => f.write_str(before),
+            (OperatingSystem::Ubuntu, Some(month)) => write!(f, "{before}{}.{month:02}", self.release.major),
+            (OperatingSystem::Sles, Some(pack)) if self.release.major < 16 => {
                 write!(f, "{before}{} SP{pack}", self.release.major)
             }
             _ => write!(f, "{before}{}{after}", self.release),

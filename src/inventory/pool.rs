@@ -18,7 +18,8 @@ pub enum PoolSource {
     NodeGroup,
     /// A platform's label for a pool that is not a managed node group.
     Label,
-    /// A label of Karpenter, of eksctl or of `--pool-label`. The platform has no pool of that name.
+    /// A label of Karpenter or eksctl, or the one that `--pool-label` names. The platform's own tools know no pool of
+    /// that name.
     Foreign,
     /// A role label. Nodes with the same role may have nothing else in common.
     Role,
@@ -48,7 +49,8 @@ static POOL_KEYS: LazyLock<Vec<PoolKey>> = LazyLock::new(|| {
     POOL_LABELS.iter().copied().flatten().map(key).collect()
 });
 
-/// Roles on every platform. For a node with several roles, the first of these is the pool.
+/// The node roles that are common to all platforms. If a node has several and no custom role, the first in this list
+/// names its pool.
 const FIRST_ROLES: [&str; 4] = ["control-plane", "master", "infra", "worker"];
 
 pub fn pool_label_keys() -> impl Iterator<Item = &'static str> {
@@ -65,7 +67,8 @@ pub(crate) fn pool_annotation_keys() -> impl Iterator<Item = &'static str> {
         .map(|row| row.key)
 }
 
-/// The pool of a node: by the requested label, else by a platform's label, else by its role.
+/// The pool of a node, and the kind of label that names it: the label `asked` (from `--pool-label`), else a platform's
+/// label, else its role.
 pub fn pool(meta: &Meta, asked: Option<&str>) -> Option<(String, PoolSource)> {
     if let Some(key) = asked
         && let Some(name) = meta.label(key).filter(|value| !value.is_empty())

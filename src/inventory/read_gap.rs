@@ -69,7 +69,7 @@ impl Resource {
     }
 }
 
-/// A read that failed or was incomplete. A redacted file has no places and no names of files, only their number.
+/// A read that failed or was incomplete. In a redacted saved file it has no file names or positions, only their number.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum ReadGap {
@@ -96,7 +96,8 @@ pub enum ReadGap {
     },
     /// The input contains more than one server version.
     SeveralServerVersions {
-        /// The versions, each with its place; `None` for a snapshot, which has its own.
+        /// Each version, with its position in the input files. The version is `None` if the entry only says that a saved
+        /// snapshot has its own.
         answers: Sample<(Option<String>, Option<FilePlace>)>,
     },
     /// Objects that cannot be read.
@@ -110,18 +111,19 @@ pub enum ReadGap {
     /// Lines in or beside a table of nodes that may describe nodes which were not read.
     TableLines {
         lines: Sample<FilePlace>,
-        /// Whether these lines have only bytes that are not UTF-8, such as the ellipsis of Windows-1252.
+        /// Whether the only fault of these lines is bytes that are not UTF-8, such as the ellipsis of Windows-1252.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         not_utf8: bool,
     },
-    /// An error of kubectl or of the API server follows Nodes or Pods.
+    /// In a dump, an error message of kubectl or of the API server follows Nodes or Pods, so their list may be
+    /// incomplete.
     ListFailed {
         at: Option<FilePlace>,
         message: Option<String>,
     },
     /// Files of a directory or an archive that may hold Nodes or Pods, and were not read.
     FilesSkipped { why: Skipped, files: Sample<String> },
-    /// A saved file holds fewer Nodes than it counts.
+    /// A saved file holds fewer Nodes (`held`) than it says were listed (`listed`).
     SavedNodesLost { listed: usize, held: usize },
     /// Pods run on these nodes, which a dump or the list of a live cluster lacks; sorted.
     UnlistedNodes {
@@ -136,7 +138,7 @@ pub enum ReadGap {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Skipped {
-    /// The ending of the file's name marks it as plain text.
+    /// The file's extension marks it as plain text.
     Ending,
     /// The file is empty, was cut, or has a syntax error.
     Broken,
@@ -148,7 +150,7 @@ pub enum Skipped {
     AfterEnd,
 }
 
-/// Why a file may have been cut.
+/// The sign that a file may have been truncated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum CutClue {
@@ -159,21 +161,21 @@ pub enum CutClue {
 }
 
 impl ReadGap {
-    /// The DaemonSet whose pods were not read.
-    pub(crate) const fn daemon_set(&self) -> Option<&DaemonSet> {
+    /// The DaemonSet whose pods could not be listed; `None` for any other failed read.
+    pub(crate) const fn daemon_set_with_unread_pods(&self) -> Option<&DaemonSet> {
         match self {
             Self::DaemonSetPods { daemon_set, .. } => Some(daemon_set),
             _ => None,
         }
     }
 
-    /// Whether this gap is about the list of DaemonSets, or the pods of one.
+    /// Whether the failed read is that of the list of DaemonSets, or of the pods of one.
     pub(crate) fn is_about_daemon_sets(&self) -> bool {
-        self.may_lack(Resource::DaemonSets) || self.daemon_set().is_some()
+        self.may_lack_any_object_of(Resource::DaemonSets) || self.daemon_set_with_unread_pods().is_some()
     }
 
-    /// The component whose versions are unread, if it is a single one.
-    pub(super) fn component(&self) -> Option<Component> {
+    /// The component whose versions this failed read hides; `None` if it is not about exactly one.
+    pub(super) fn only_affected_component(&self) -> Option<Component> {
         let (Self::Failed {
             resource, namespace, ..
         }
@@ -181,18 +183,20 @@ impl ReadGap {
             resource, namespace, ..
         }) = self
         else {
-            return self.daemon_set()?.component();
+            return self.daemon_set_with_unread_pods()?.component();
         };
         match resource {
             Resource::Nodes => Some(Component::Kubelet),
             Resource::Leases | Resource::Version => Some(Component::KubeApiserver),
-            Resource::Pods if is_openshift_proxy(namespace.as_deref()) => Some(Component::KubeProxy),
+            Resource::Pods if is_openshift_proxy_namespace(namespace.as_deref()) => {
+                Some(Component::KubeProxy)
+            }
             Resource::Pods | Resource::ClusterOperators | Resource::DaemonSets => None,
         }
     }
 
-    /// The resource that was not read at all.
-    pub(super) fn skipped(&self) -> Option<Resource> {
+    /// The API resource that was not read at all, or only as a single page; `None` for other incomplete reads.
+    pub(super) fn resource_not_read(&self) -> Option<Resource> {
         match self {
             // If a file has only one page, the gap itself says that the list is incomplete.
             Self::Failed {
@@ -205,16 +209,16 @@ impl ReadGap {
 
     /// Whether some objects of that resource may not have been read. Missing nodes that are too few to change the verdict
     /// are ignored.
-    pub(super) fn may_have_unread(&self, wanted: Resource) -> bool {
+    pub(super) fn may_lack_enough_to_affect_verdict(&self, listed_resource: Resource) -> bool {
         let is_tolerated = matches!(
             self,
             Self::TableLines { .. } | Self::SavedNodesLost { .. } | Self::UnlistedNodes { .. }
-        ) && !self.is_required();
-        self.may_lack(wanted) && !is_tolerated
+        ) && !self.makes_verdict_unknown();
+        self.may_lack_any_object_of(listed_resource) && !is_tolerated
     }
 
     /// Whether some objects of that resource may not have been read, even if too few are missing to change the verdict.
-    pub(crate) fn may_lack(&self, wanted: Resource) -> bool {
+    pub(crate) fn may_lack_any_object_of(&self, wanted: Resource) -> bool {
         match self {
             Self::Failed { resource, .. }
             | Self::OnePage { resource, .. }
@@ -230,8 +234,8 @@ impl ReadGap {
         }
     }
 
-    /// Whether the verdict is unknown because of this gap.
-    pub(crate) fn is_required(&self) -> bool {
+    /// Whether the verdict is unknown because of this failed or incomplete read.
+    pub(crate) fn makes_verdict_unknown(&self) -> bool {
         match self {
             // Few clusters have such a DaemonSet, so a role without that permission still gets a verdict.
             Self::Failed {
@@ -246,7 +250,7 @@ impl ReadGap {
                 resource, namespace, ..
             } => match resource {
                 Resource::Nodes | Resource::DaemonSets => true,
-                Resource::Pods => !is_openshift_proxy(namespace.as_deref()),
+                Resource::Pods => !is_openshift_proxy_namespace(namespace.as_deref()),
                 Resource::Leases | Resource::Version | Resource::ClusterOperators => false,
             },
             Self::UnlistedNodes { required, .. } => *required,
@@ -254,8 +258,8 @@ impl ReadGap {
         }
     }
 
-    /// The affected objects, as far as they were kept.
-    pub(super) fn objects(&self) -> Vec<String> {
+    /// The affected objects as `KIND/NAME` or `KIND/NAMESPACE/NAME`. Of unreadable objects, only the first few are known.
+    pub(super) fn affected_object_names(&self) -> Vec<String> {
         match self {
             Self::Unreadable {
                 resource, objects, ..
@@ -273,7 +277,7 @@ impl ReadGap {
     }
 }
 
-fn is_openshift_proxy(namespace: Option<&str>) -> bool {
+fn is_openshift_proxy_namespace(namespace: Option<&str>) -> bool {
     namespace == Some(OPENSHIFT_PROXY_NAMESPACE)
 }
 
@@ -289,7 +293,7 @@ pub enum ReadFault {
         reason: Option<String>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         message: Option<String>,
-        /// The user in the server's answer; never taken from a file.
+        /// The user that the server's answer names. It is neither saved nor read from a file.
         #[serde(skip)]
         user: Option<String>,
     },
@@ -298,14 +302,14 @@ pub enum ReadFault {
         code: u16,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         content_type: Option<String>,
-        /// The title of the HTML page.
+        /// The title of the HTML page that was returned in place of an API response.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         title: Option<String>,
     },
     /// A redirect to another server.
     OtherServer {
         code: u16,
-        /// Scheme, host and port of that server.
+        /// The scheme, host and port to which the server redirects.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         to: Option<String>,
     },
@@ -331,20 +335,24 @@ pub enum ReadFault {
 
 impl ReadFault {
     /// Whether the server refused a user who is not logged in. A grant to that user would be one to everybody.
-    pub(crate) fn is_anonymous(&self) -> bool {
+    pub(crate) fn is_refusal_of_anonymous_user(&self) -> bool {
         // A saved dump has only the message.
         matches!(self, Self::Status { code: 403, user, message, .. }
             if user.as_deref() == Some("system:anonymous")
                 || message.as_ref().is_some_and(|it| it.contains("User \"system:anonymous\"")))
     }
 
-    /// What to do about this fault, as the end of a sentence; empty if that is not known.
-    pub(crate) fn remedy(&self) -> &'static str {
-        if self.is_anonymous() { "; log in first" } else { "" }
+    /// Advice to append to the message about this fault, such as `; log in first`; empty if there is none.
+    pub(crate) fn advice_suffix_for_message(&self) -> &'static str {
+        if self.is_refusal_of_anonymous_user() {
+            "; log in first"
+        } else {
+            ""
+        }
     }
 }
 
-/// The words for a failed read, in a gap and in an error alike. Texts from the server are not escaped.
+/// Describes the failed read, both for the report's missing data and for errors. Texts from the server are not escaped.
 impl fmt::Display for ReadFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let detailed = |detail: Option<&str>| detail.map_or_default(|detail| format!(": {detail}"));
@@ -395,7 +403,7 @@ impl fmt::Display for ReadFault {
                 format!("there was no connection{}", detailed(detail.as_deref()))
             }
         };
-        write!(f, "{text}{}", self.remedy())
+        write!(f, "{text}{}", self.advice_suffix_for_message())
     }
 }
 
@@ -411,7 +419,7 @@ fn duration_text(duration: Duration) -> String {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct FilePlace {
-    /// The file as it was named.
+    /// The file's path, as it was given.
     pub file: String,
     /// The line, from 1.
     pub line: u64,
@@ -471,7 +479,7 @@ pub(crate) fn trimmed_excerpt_if_not_empty(text: &str) -> Option<String> {
     (!text.is_empty()).then(|| truncated(text, EXCERPT).into_owned())
 }
 
-/// How many objects of a sample are kept: enough to see the problem, and a limit for hostile input.
+/// How many items a [`Sample`] keeps: enough to see the problem, and a limit for hostile input.
 const MAX_KEPT: usize = 10;
 
 /// The first few of many objects, and the total number.
@@ -503,8 +511,8 @@ impl<T> Sample<T> {
         &self.first
     }
 
-    /// The objects that were kept, for changing them.
-    pub(crate) fn first_mut(&mut self) -> &mut [T] {
+    /// The first few objects, which are the ones that were kept, as a mutable slice.
+    pub(crate) fn kept_items_mut(&mut self) -> &mut [T] {
         &mut self.first
     }
 
@@ -522,7 +530,7 @@ impl<T> Sample<T> {
     }
 
     /// A copy of the sample with its total, but without any object.
-    pub(crate) fn with_only_total(&self) -> Self {
+    pub(crate) fn with_total_but_no_items(&self) -> Self {
         Self {
             first: Vec::new(),
             total: self.total,

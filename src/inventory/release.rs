@@ -17,16 +17,16 @@ use crate::platforms;
 pub(crate) struct Release {
     pub(crate) minor: Minor,
     patch: Option<u64>,
-    /// The vendor's build: its prefix from the platform's file, such as `-gke.`, and the number after that.
+    /// The vendor's build number, with the prefix that marks it in a version, such as `-gke.`.
     build: Option<(&'static str, u64)>,
-    stage: Stage,
+    stage: ReleaseStage,
 }
 
 /// How a pre-release begins, in ascending order. k3s and RKE2 write `-rc1`, which means the same as `-rc.1`.
 const PRE_RELEASES: [&str; 4] = ["-alpha.", "-beta.", "-rc.", "-rc"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-enum Stage {
+enum ReleaseStage {
     Pre {
         rank: usize,
         number: u64,
@@ -35,10 +35,10 @@ enum Stage {
     Released,
 }
 
-impl Stage {
+impl ReleaseStage {
     /// The pre-release stage of a version, and the rest of its suffix.
-    fn of(version: &Version) -> (Self, &str) {
-        let suffix = version.suffix();
+    fn parse_with_remaining_suffix(version: &Version) -> (Self, &str) {
+        let suffix = version.suffix_after_numbers();
         let pre = PRE_RELEASES.into_iter().enumerate().find_map(|(place, form)| {
             let (number, rest) = split_leading_digits(suffix.strip_prefix(form)?)?;
             let (rank, number) = (place.min(2), number.parse().ok()?);
@@ -58,23 +58,24 @@ impl Stage {
 }
 
 /// The part of a version that follows its numbers and any pre-release. It is empty for a build of Kubernetes itself.
-pub(crate) fn vendors_suffix(version: &Version) -> &str {
-    Stage::of(version).1
+pub(crate) fn vendor_suffix(version: &Version) -> &str {
+    ReleaseStage::parse_with_remaining_suffix(version).1
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Order {
+pub(crate) enum ReleaseOrder {
     Below,
     Same,
     Above,
-    /// The wanted release has a patch, and the compared one shows none.
+    /// The order is unknown: both releases have the same minor, and only the one that is compared against has a patch.
     Unknown,
 }
 
 impl Release {
-    /// The release of a version that can show a build: that of a target, of `/version` or of a `ControlNode`.
+    /// The release of a version whose text may include the vendor's build number: an upgrade target, an answer of
+    /// `/version`, or the version of a k0s `ControlNode`.
     pub(crate) fn of(version: &Version) -> Self {
-        let (stage, suffix) = Stage::of(version);
+        let (stage, suffix) = ReleaseStage::parse_with_remaining_suffix(version);
         let build = |name: &str| {
             platforms::ALL
                 .iter()
@@ -92,51 +93,58 @@ impl Release {
         }
     }
 
-    /// The release of a kubelet on a node with these labels. On DOKS a label shows the build, if it has the kubelet's
-    /// patch.
-    pub(crate) fn of_kubelet(version: &Version, labels: &[(String, String)]) -> Self {
+    /// The release of a kubelet. On DOKS the vendor's build number comes from a label of the node, if that label has the
+    /// same patch as the kubelet.
+    pub(crate) fn of_kubelet(version: &Version, node_labels: &[(String, String)]) -> Self {
         let own = Self::of(version);
-        let label = labels.iter().find(|(key, _)| key == DOKS_VERSION);
+        let label = node_labels.iter().find(|(key, _)| key == DOKS_VERSION);
         let labelled = label.and_then(|(_, value)| Some(Self::of(&value.parse().ok()?)));
-        labelled.filter(|it| it.without_build() == own).unwrap_or(own)
+        labelled
+            .filter(|it| it.without_vendor_build() == own)
+            .unwrap_or(own)
     }
 
-    /// The release in the tag of an image. Vendors number their images apart from their releases, so a tag shows no
-    /// build.
-    pub(crate) fn of_image(tag: &Version) -> Self {
+    /// The release in the tag of an image, without a vendor's build number, because vendors number their images and their
+    /// releases separately.
+    pub(crate) fn of_image_tag(tag: &Version) -> Self {
         Self {
             patch: tag.patch(),
-            stage: Stage::of(tag).0,
+            stage: ReleaseStage::parse_with_remaining_suffix(tag).0,
             ..tag.minor().into()
         }
     }
 
-    /// The release of a control-plane instance. A kube-apiserver pod has the build of its host's kubelet, if both have
-    /// the same patch: RKE2 installs them together.
+    /// The release of a control plane instance. A kube-apiserver pod gets the vendor's build number from the kubelet of
+    /// its node (`host`), if both have the same patch: RKE2 installs them together.
     pub(crate) fn of_instance(instance: &Instance, host: Option<&Node>) -> Option<Self> {
         let version = instance.version.as_ref()?;
         // An operator of OpenShift leaves out the hash, which would show that its pre-release is a final release.
         if instance.from == InstanceSource::ClusterOperator {
-            return Some(Self::of(version).released());
+            return Some(Self::of(version).without_pre_release());
         }
         if instance.from != InstanceSource::Pod {
             return Some(Self::of(version));
         }
-        let own = Self::of_image(version);
+        let own = Self::of_image_tag(version);
         let server = host.filter(|it| it.binding.is_some() && instance.component == Component::KubeApiserver);
         let kubelet = server.and_then(|it| it.kubelet.version.as_ref()).map(Self::of);
-        Some(kubelet.filter(|it| it.without_build() == own).unwrap_or(own))
+        Some(
+            kubelet
+                .filter(|it| it.without_vendor_build() == own)
+                .unwrap_or(own),
+        )
     }
 
-    /// Compares this release with `wanted`, in only those parts that `wanted` has. Builds count only if both have one of
-    /// the same form, and then before pre-releases: `1.36.1-rc1+k3s2` leads from `1.36.1+k3s1` to `1.36.1+k3s2`.
-    pub(crate) fn compare(self, wanted: Self) -> Order {
+    /// Compares this release with `wanted`, in only those parts that `wanted` has. Vendors' build numbers count only if
+    /// both have one with the same prefix, and then before pre-releases: `1.36.1-rc1+k3s2` lies between `1.36.1+k3s1` and
+    /// `1.36.1+k3s2`.
+    pub(crate) fn compare(self, wanted: Self) -> ReleaseOrder {
         let builds = match (self.build, wanted.build) {
             (Some(own), Some(other)) if own.0 == other.0 => own.1.cmp(&other.1),
             _ => Ordering::Equal,
         };
         let order = match (self.minor.cmp(&wanted.minor), self.patch, wanted.patch) {
-            (Ordering::Equal, None, Some(_)) => return Order::Unknown,
+            (Ordering::Equal, None, Some(_)) => return ReleaseOrder::Unknown,
             (Ordering::Equal, Some(own), Some(other)) => own
                 .cmp(&other)
                 .then(builds)
@@ -144,65 +152,66 @@ impl Release {
             (minors, ..) => minors,
         };
         match order {
-            Ordering::Less => Order::Below,
-            Ordering::Equal => Order::Same,
-            Ordering::Greater => Order::Above,
+            Ordering::Less => ReleaseOrder::Below,
+            Ordering::Equal => ReleaseOrder::Same,
+            Ordering::Greater => ReleaseOrder::Above,
         }
     }
 
     pub(crate) fn is_below(self, other: Self) -> bool {
-        self.compare(other) == Order::Below
+        self.compare(other) == ReleaseOrder::Below
     }
 
     pub(crate) fn is_above(self, other: Self) -> bool {
-        self.compare(other) == Order::Above
+        self.compare(other) == ReleaseOrder::Above
     }
 
-    /// Whether nothing shows that this release differs from `other`.
-    pub(crate) fn may_be(self, other: Self) -> bool {
-        matches!(self.compare(other), Order::Same | Order::Unknown)
+    /// Whether this release may be the same as `other`: the parts that both have are equal.
+    pub(crate) fn may_equal(self, other: Self) -> bool {
+        matches!(self.compare(other), ReleaseOrder::Same | ReleaseOrder::Unknown)
     }
 
     pub(crate) const fn has_patch(self) -> bool {
         self.patch.is_some()
     }
 
-    pub(crate) const fn has_build(self) -> bool {
+    pub(crate) const fn has_vendor_build(self) -> bool {
         self.build.is_some()
     }
 
-    pub(crate) const fn without_build(self) -> Self {
+    pub(crate) const fn without_vendor_build(self) -> Self {
         Self { build: None, ..self }
     }
 
-    /// The release that a pre-release leads to.
-    pub(crate) const fn released(self) -> Self {
+    /// This release without its pre-release suffix: 1.36.1 for 1.36.1-rc.1.
+    pub(crate) const fn without_pre_release(self) -> Self {
         Self {
-            stage: Stage::Released,
+            stage: ReleaseStage::Released,
             ..self
         }
     }
 
     /// This release, shortened to the parts that a reader needs to distinguish it from `other`.
-    pub(crate) fn shortened_to_differ_from(self, other: Self) -> Self {
+    pub(crate) fn shortest_form_distinct_from(self, other: Self) -> Self {
         if self.minor != other.minor {
             self.minor.into()
         } else if self.patch != other.patch {
-            self.without_build()
+            self.without_vendor_build()
         } else {
             self
         }
     }
 
-    /// This release without the parts that a comparison with `wanted` does not ask for.
-    pub(crate) fn as_precise_as(self, wanted: Self) -> Self {
+    /// This release, cut to the precision of `wanted`: it keeps its patch and its vendor's build number only if `wanted`
+    /// has them too.
+    pub(crate) fn truncated_to_precision_of(self, wanted: Self) -> Self {
         Self {
             minor: self.minor,
             patch: self.patch.filter(|_| wanted.has_patch()),
             stage: if wanted.has_patch() {
                 self.stage
             } else {
-                Stage::Released
+                ReleaseStage::Released
             },
             build: self
                 .build
@@ -216,7 +225,7 @@ impl From<Minor> for Release {
         Self {
             minor,
             patch: None,
-            stage: Stage::Released,
+            stage: ReleaseStage::Released,
             build: None,
         }
     }
@@ -227,7 +236,7 @@ impl fmt::Display for Release {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.minor)?;
         self.patch.map_or(Ok(()), |patch| write!(f, ".{patch}"))?;
-        if let Stage::Pre { number, form, .. } = self.stage {
+        if let ReleaseStage::Pre { number, form, .. } = self.stage {
             write!(f, "{form}{number}")?;
         }
         self.build
@@ -246,19 +255,19 @@ mod tests {
     #[test]
     fn only_what_was_typed_and_is_shown_is_compared() {
         for (runs, wanted, order) in [
-            ("1.35.3-gke.100", "1.35", Order::Same),
-            ("1.35.3-gke.100", "1.35.3", Order::Same),
-            ("1.35.3-gke.900", "1.35.3-gke.1000", Order::Below),
-            ("1.35.10-gke.1", "1.35.9-gke.1000", Order::Above),
-            ("1.33.7+rke2r1", "1.33.7+rke2r3", Order::Below),
-            ("1.33.7+k3s2", "1.33.7-k3s1", Order::Above),
-            ("1.33.8+k0s.0", "1.33.8+k0s.1", Order::Below),
-            ("1.33.8+k0s", "1.33.8+k0s.1", Order::Same),
-            ("1.33.7+k3s1", "1.33.7+rke2r3", Order::Same),
-            ("1.33.7-eks-1", "1.33.7-eks-2", Order::Same),
-            ("1.35", "1.35.0", Order::Unknown),
-            ("1.34", "1.35.2", Order::Below),
-            ("1.36", "1.35.2", Order::Above),
+            ("1.35.3-gke.100", "1.35", ReleaseOrder::Same),
+            ("1.35.3-gke.100", "1.35.3", ReleaseOrder::Same),
+            ("1.35.3-gke.900", "1.35.3-gke.1000", ReleaseOrder::Below),
+            ("1.35.10-gke.1", "1.35.9-gke.1000", ReleaseOrder::Above),
+            ("1.33.7+rke2r1", "1.33.7+rke2r3", ReleaseOrder::Below),
+            ("1.33.7+k3s2", "1.33.7-k3s1", ReleaseOrder::Above),
+            ("1.33.8+k0s.0", "1.33.8+k0s.1", ReleaseOrder::Below),
+            ("1.33.8+k0s", "1.33.8+k0s.1", ReleaseOrder::Same),
+            ("1.33.7+k3s1", "1.33.7+rke2r3", ReleaseOrder::Same),
+            ("1.33.7-eks-1", "1.33.7-eks-2", ReleaseOrder::Same),
+            ("1.35", "1.35.0", ReleaseOrder::Unknown),
+            ("1.34", "1.35.2", ReleaseOrder::Below),
+            ("1.36", "1.35.2", ReleaseOrder::Above),
         ] {
             assert_eq!(
                 release(runs).compare(release(wanted)),
@@ -272,6 +281,6 @@ mod tests {
     fn a_build_is_written_in_the_vendors_form_and_an_image_has_none() {
         assert_eq!(release("v1.33.7-k3s1").to_string(), "1.33.7+k3s1");
         let tag = "v1.35.3-gke.1000".parse().unwrap();
-        assert_eq!(Release::of_image(&tag).to_string(), "1.35.3");
+        assert_eq!(Release::of_image_tag(&tag).to_string(), "1.35.3");
     }
 }

@@ -6,46 +6,46 @@ use foldhash::{HashMap, HashSet};
 use super::component::Component;
 use super::extras::Controller;
 use super::gap::WhyUnread;
-use super::health::Unwell;
+use super::health::UnhealthyContainer;
 use super::read_gap::Resource;
 use super::selector::NodeSelector;
-use super::static_pods::{EtcdMember, Missing};
-use super::{Instance, Inventory, KubeProxy, Node, ProxyUnit};
+use super::static_pods::{EtcdMember, MissingStaticPods};
+use super::{Instance, Inventory, KubeProxy, Node, ProxyUpgradeUnit};
 
-/// Why something that must run does not.
+/// Why a node or a component that should be running is not.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Down {
+pub(crate) enum DownReason {
     /// This node is NotReady. The status of its pods is no longer updated.
     Node(String),
-    Container(Unwell),
+    Container(UnhealthyContainer),
     /// The Lease of this k0s controller is released or stale.
     Controller(String),
-    /// This server has no pod of these components, or of etcd.
-    Missing(String, Missing),
+    /// The named control plane or etcd node lacks these static pods.
+    Missing(String, MissingStaticPods),
 }
 
-impl Down {
-    pub(crate) fn of(node: &Node) -> Option<Self> {
-        (node.is_not_ready() && !node.is_leaving()).then(|| Self::Node(node.name.clone()))
+impl DownReason {
+    pub(crate) fn of_not_ready_node(node: &Node) -> Option<Self> {
+        (node.is_not_ready() && !node.is_being_removed_or_stopped()).then(|| Self::Node(node.name.clone()))
     }
 }
 
-pub(crate) struct RunningState<'a> {
+pub(crate) struct ClusterHealth<'a> {
     inventory: &'a Inventory,
-    /// The names of the nodes that are leaving. This set and the next two hold names, because a pod has only the name of
-    /// its node.
+    /// The names of the nodes that are being removed or were stopped on purpose. The sets of nodes here hold names,
+    /// because a pod has only the name of its node.
     leaving: HashSet<&'a str>,
     not_ready: HashSet<&'a str>,
     /// The names of deleted nodes that still have a kube-proxy. The pods of a Node are removed a while after it.
     gone: HashSet<&'a str>,
     /// The containers that never ran, by component and pod. Their status may not say so yet.
-    pending: HashMap<(Component, &'a str), Unwell>,
-    /// The ended kube-proxy of each node that has no other.
-    ended: HashMap<&'a str, Unwell>,
-    missing: Vec<(&'a Node, Missing)>,
+    pending: HashMap<(Component, &'a str), UnhealthyContainer>,
+    /// By node name, the kube-proxy pod that has ended on each node that has no other kube-proxy.
+    ended: HashMap<&'a str, UnhealthyContainer>,
+    missing: Vec<(&'a Node, MissingStaticPods)>,
 }
 
-impl<'a> RunningState<'a> {
+impl<'a> ClusterHealth<'a> {
     pub(crate) fn of(inventory: &'a Inventory) -> Self {
         let such = |is: fn(&Node) -> bool| {
             inventory
@@ -55,28 +55,43 @@ impl<'a> RunningState<'a> {
                 .map(|it| it.name.as_str())
         };
         let unlisted = inventory.stray_proxies.iter().filter_map(|it| it.node.as_deref());
-        let has_all_nodes = !inventory.may_have_unread(Resource::Nodes);
+        let has_all_nodes = !inventory.may_lack_objects_of(Resource::Nodes);
         let unread = |why| inventory.unread.iter().filter(move |pod| pod.why == why);
         Self {
             inventory,
-            leaving: such(Node::is_leaving).collect(),
+            leaving: such(Node::is_being_removed_or_stopped).collect(),
             not_ready: such(Node::is_not_ready).collect(),
             gone: unlisted.filter(|_| has_all_nodes).collect(),
-            missing: inventory.details.static_pods.hosts_with_missing_pods(inventory),
+            missing: inventory
+                .details
+                .static_pods
+                .hosts_with_missing_static_pods(inventory),
             pending: unread(WhyUnread::NeverRan)
-                .map(|pod| ((pod.component, pod.pod.as_str()), Unwell::of_unread(pod)))
+                .map(|pod| {
+                    (
+                        (pod.component, pod.pod.as_str()),
+                        UnhealthyContainer::of_pending_or_ended_pod(pod),
+                    )
+                })
                 .collect(),
             ended: unread(WhyUnread::Ended)
-                .filter_map(|pod| Some((pod.node.as_deref()?, Unwell::of_unread(pod))))
+                .filter_map(|pod| {
+                    Some((
+                        pod.node.as_deref()?,
+                        UnhealthyContainer::of_pending_or_ended_pod(pod),
+                    ))
+                })
                 .collect(),
         }
     }
 
-    /// Whether a goal or a wait asks for the version of this kube-proxy. No DaemonSet updates a pod on a leaving node.
-    pub(crate) fn needs_version_of(&self, proxy: &KubeProxy) -> bool {
+    /// Whether this kube-proxy must reach the target version for an upgrade or a `kubectl skew wait` to be complete. It
+    /// need not, for example, if it is a DaemonSet's pod on a node that is being removed or is stopped: nothing updates
+    /// it there.
+    pub(crate) fn must_proxy_reach_target(&self, proxy: &KubeProxy) -> bool {
         match proxy.node.as_deref() {
             Some(node) if self.leaving.contains(node) => {
-                proxy.unit == ProxyUnit::Static && proxy.version.is_some()
+                proxy.unit == ProxyUpgradeUnit::Static && proxy.version.is_some()
             }
             Some(node) if self.gone.contains(node) => {
                 !self.pending.contains_key(&(Component::KubeProxy, &proxy.pod))
@@ -85,73 +100,95 @@ impl<'a> RunningState<'a> {
         }
     }
 
-    pub(crate) fn why_proxy_is_down(&self, proxy: &KubeProxy) -> Option<Down> {
+    pub(crate) fn why_proxy_is_down(&self, proxy: &KubeProxy) -> Option<DownReason> {
         let node = proxy.node.as_deref();
         if node.is_some_and(|it| self.leaving.contains(it) || self.gone.contains(it)) {
             return None;
         }
-        self.why_down(node, self.unwell_container(Component::KubeProxy, &proxy.pod))
+        self.why_node_or_container_is_down(
+            node,
+            self.unhealthy_or_pending_container(Component::KubeProxy, &proxy.pod),
+        )
     }
 
     /// Why a node has no running kube-proxy, if its only one has ended, as after an eviction.
-    pub(crate) fn why_ended_proxy_is_down(&self, node: &Node) -> Option<Down> {
+    pub(crate) fn why_down_if_only_proxy_ended(&self, node: &Node) -> Option<DownReason> {
         let pod = self
             .ended
             .get(node.name.as_str())
-            .filter(|_| !node.is_leaving())?;
-        self.why_down(Some(&node.name), Some(pod))
+            .filter(|_| !node.is_being_removed_or_stopped())?;
+        self.why_node_or_container_is_down(Some(&node.name), Some(pod))
     }
 
-    pub(crate) fn why_instance_is_down(&self, instance: &Instance) -> Option<Down> {
-        self.why_down(
+    pub(crate) fn why_instance_is_down(&self, instance: &Instance) -> Option<DownReason> {
+        self.why_node_or_container_is_down(
             instance.node.as_deref(),
-            self.unwell_container(instance.component, &instance.name),
+            self.unhealthy_or_pending_container(instance.component, &instance.name),
         )
     }
 
     /// The members of etcd that do not run.
-    pub(crate) fn down_etcd_members(&self) -> impl Iterator<Item = (&'a EtcdMember, Down)> {
+    pub(crate) fn down_etcd_members(&self) -> impl Iterator<Item = (&'a EtcdMember, DownReason)> {
         let members = self.inventory.details.static_pods.etcd.iter();
-        members.filter_map(|it| Some((it, self.why_down(it.node.as_deref(), it.unwell.as_ref())?)))
+        members.filter_map(|it| {
+            Some((
+                it,
+                self.why_node_or_container_is_down(it.node.as_deref(), it.unwell.as_ref())?,
+            ))
+        })
     }
 
     /// Why etcd is down on this host: its member does not run, or is missing. `None` if neither is so.
-    pub(crate) fn why_etcd_is_down_on(&self, node: &Node) -> Option<Down> {
+    pub(crate) fn why_etcd_is_down_on(&self, node: &Node) -> Option<DownReason> {
         let own = self
             .down_etcd_members()
             .find(|(it, _)| it.node.as_ref() == Some(&node.name));
         own.map(|(_, down)| down).or_else(|| {
-            let missing = self.pods_missing_on(node).filter(|it| it.etcd)?;
-            Some(Down::Missing(node.name.clone(), missing.clone()))
+            let missing = self.static_pods_missing_on(node).filter(|it| it.etcd)?;
+            Some(DownReason::Missing(node.name.clone(), missing.clone()))
         })
     }
 
-    /// The hosts that lack a static pod.
-    pub(crate) fn hosts_with_missing_pods(&self) -> impl Iterator<Item = (&'a Node, &Missing)> {
+    /// The control plane and etcd nodes that lack a static pod, each with what it lacks.
+    pub(crate) fn hosts_with_missing_static_pods(
+        &self,
+    ) -> impl Iterator<Item = (&'a Node, &MissingStaticPods)> {
         self.missing.iter().map(|(host, own)| (*host, own))
     }
 
-    pub(crate) fn pods_missing_on(&self, node: &Node) -> Option<&Missing> {
-        self.hosts_with_missing_pods()
+    pub(crate) fn static_pods_missing_on(&self, node: &Node) -> Option<&MissingStaticPods> {
+        self.hosts_with_missing_static_pods()
             .find_map(|(host, own)| (host.name == node.name).then_some(own))
     }
 
-    /// Whether the Lease of a k0s controller is released or stale, and no selector in `exclude` names that controller.
-    pub(crate) fn is_controller_down(&self, controller: &Controller, exclude: &[NodeSelector]) -> bool {
+    /// Whether the Lease of a k0s controller is released or stale, and `--exclude` does not name that controller.
+    pub(crate) fn is_k0s_controller_down(
+        &self,
+        controller: &Controller,
+        excluded_selectors: &[NodeSelector],
+    ) -> bool {
         self.inventory.hosted.is_none()
             && controller.is_live == Some(false)
-            && !exclude.iter().any(|it| controller.is_named_by(it))
+            && !excluded_selectors.iter().any(|it| controller.is_named_by(it))
     }
 
-    fn unwell_container<'s>(&'s self, component: Component, pod: &'s str) -> Option<&'s Unwell> {
-        let shown = self.inventory.details.unwell_container(component, pod);
-        shown.or_else(|| self.pending.get(&(component, pod)))
+    fn unhealthy_or_pending_container<'s>(
+        &'s self,
+        component: Component,
+        pod_name: &'s str,
+    ) -> Option<&'s UnhealthyContainer> {
+        let shown = self.inventory.details.unhealthy_container(component, pod_name);
+        shown.or_else(|| self.pending.get(&(component, pod_name)))
     }
 
-    fn why_down(&self, node: Option<&str>, container: Option<&Unwell>) -> Option<Down> {
+    fn why_node_or_container_is_down(
+        &self,
+        node: Option<&str>,
+        container: Option<&UnhealthyContainer>,
+    ) -> Option<DownReason> {
         match node {
-            Some(node) if self.not_ready.contains(node) => Some(Down::Node(node.to_owned())),
-            _ => container.cloned().map(Down::Container),
+            Some(node) if self.not_ready.contains(node) => Some(DownReason::Node(node.to_owned())),
+            _ => container.cloned().map(DownReason::Container),
         }
     }
 }

@@ -40,11 +40,11 @@ pub struct Selector {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Requirement {
     key: String,
-    test: Test,
+    test: LabelCondition,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Test {
+enum LabelCondition {
     Exists,
     Absent,
     In(Vec<String>),
@@ -62,11 +62,11 @@ impl Selector {
                     .find(|(key, _)| *key == requirement.key)
                     .map(|(_, value)| value);
                 match &requirement.test {
-                    Test::Exists => value.is_some(),
-                    Test::Absent => value.is_none(),
-                    Test::In(values) => value.is_some_and(|value| values.contains(value)),
+                    LabelCondition::Exists => value.is_some(),
+                    LabelCondition::Absent => value.is_none(),
+                    LabelCondition::In(values) => value.is_some_and(|value| values.contains(value)),
                     // As in kubectl, a missing label is in no set.
-                    Test::NotIn(values) => value.is_none_or(|value| !values.contains(value)),
+                    LabelCondition::NotIn(values) => value.is_none_or(|value| !values.contains(value)),
                 }
             })
     }
@@ -89,7 +89,7 @@ impl FromStr for Selector {
             text: text.trim().to_owned(),
             ..Self::default()
         };
-        for part in split_outside_parentheses(text)? {
+        for part in split_at_commas_outside_parentheses(text)? {
             let part = part.trim();
             match part.strip_prefix("pool/") {
                 Some(name) if !name.is_empty() && !name.contains(['=', ' ', '(']) => {
@@ -108,7 +108,7 @@ impl fmt::Display for Selector {
     }
 }
 
-fn split_outside_parentheses(text: &str) -> Result<Vec<&str>, SelectorError> {
+fn split_at_commas_outside_parentheses(text: &str) -> Result<Vec<&str>, SelectorError> {
     let unmatched = || SelectorError::Parentheses(text.to_owned());
     let (mut parts, mut start, mut inside) = (Vec::new(), 0, false);
     for (at, c) in text.char_indices() {
@@ -133,31 +133,33 @@ fn split_outside_parentheses(text: &str) -> Result<Vec<&str>, SelectorError> {
 
 fn parse_requirement(text: &str) -> Result<Requirement, SelectorError> {
     if let Some(key) = text.strip_prefix('!') {
-        return checked_requirement(key, Test::Absent);
+        return requirement_with_validated_key(key, LabelCondition::Absent);
     }
     if let Some((head, rest)) = text.split_once('(') {
         let values = rest
             .strip_suffix(')')
             .ok_or_else(|| SelectorError::Requirement(text.to_owned()))?
             .split(',')
-            .map(|value| checked_value(value.trim()))
+            .map(|value| validated_label_value(value.trim()))
             .collect::<Result<Vec<_>, _>>()?;
         let mut words = head.split_whitespace();
         return match (words.next(), words.next(), words.next()) {
-            (Some(key), Some("in"), None) => checked_requirement(key, Test::In(values)),
-            (Some(key), Some("notin"), None) => checked_requirement(key, Test::NotIn(values)),
+            (Some(key), Some("in"), None) => requirement_with_validated_key(key, LabelCondition::In(values)),
+            (Some(key), Some("notin"), None) => {
+                requirement_with_validated_key(key, LabelCondition::NotIn(values))
+            }
             _ => Err(SelectorError::Requirement(text.to_owned())),
         };
     }
     for (operator, is_in) in [("!=", false), ("==", true), ("=", true)] {
         if let Some((key, value)) = text.split_once(operator) {
-            let values = vec![checked_value(value.trim())?];
-            return checked_requirement(
+            let values = vec![validated_label_value(value.trim())?];
+            return requirement_with_validated_key(
                 key,
                 if is_in {
-                    Test::In(values)
+                    LabelCondition::In(values)
                 } else {
-                    Test::NotIn(values)
+                    LabelCondition::NotIn(values)
                 },
             );
         }
@@ -165,17 +167,20 @@ fn parse_requirement(text: &str) -> Result<Requirement, SelectorError> {
     if text.is_empty() || text.split_whitespace().count() != 1 {
         return Err(SelectorError::Requirement(text.to_owned()));
     }
-    checked_requirement(text, Test::Exists)
+    requirement_with_validated_key(text, LabelCondition::Exists)
 }
 
-fn checked_requirement(key: &str, test: Test) -> Result<Requirement, SelectorError> {
+fn requirement_with_validated_key(
+    key: &str,
+    condition: LabelCondition,
+) -> Result<Requirement, SelectorError> {
     Ok(Requirement {
-        key: checked_key(key.trim())?,
-        test,
+        key: validated_label_key(key.trim())?,
+        test: condition,
     })
 }
 
-fn checked_key(key: &str) -> Result<String, SelectorError> {
+fn validated_label_key(key: &str) -> Result<String, SelectorError> {
     let name = match key.split_once('/') {
         Some((prefix, name)) => {
             let is_domain = !prefix.is_empty()
@@ -193,7 +198,7 @@ fn checked_key(key: &str) -> Result<String, SelectorError> {
     }
 }
 
-fn checked_value(value: &str) -> Result<String, SelectorError> {
+fn validated_label_value(value: &str) -> Result<String, SelectorError> {
     if is_valid_label_name_or_value(value) {
         Ok(value.to_owned())
     } else {
@@ -249,7 +254,10 @@ impl FromStr for NodeSelector {
     fn from_str(text: &str) -> Result<Self, SelectorError> {
         // A label key may also start with `node/` or `pool/`, so a text with a `=` is a label.
         if let Some((key, value)) = text.split_once('=') {
-            return Ok(Self::Label(checked_key(key)?, checked_value(value)?));
+            return Ok(Self::Label(
+                validated_label_key(key)?,
+                validated_label_value(value)?,
+            ));
         }
         let unknown = || SelectorError::NodeSelector(text.to_owned());
         match text.split_once('/') {
@@ -273,15 +281,19 @@ impl fmt::Display for NodeSelector {
     }
 }
 
-/// The facts about a node from which [`choose_name_for_no_pool`] chooses the name for the nodes without a pool.
-pub(crate) struct Member<'a> {
+/// A node's pool, and whether it is a Fargate or a virtual node. [`choose_pool_name_for_unpooled_nodes`] names the
+/// nodes without a pool from these facts.
+pub(crate) struct NodePoolFacts<'a> {
     pub(crate) pool: Option<&'a str>,
     pub(crate) is_fargate: bool,
     pub(crate) is_virtual: bool,
 }
 
-/// The one name that people read and type for the nodes without a pool. It is never that of a real pool.
-pub(crate) fn choose_name_for_no_pool<'a>(nodes: impl Iterator<Item = Member<'a>> + Clone) -> &'static str {
+/// The pool name that reports print, and selectors accept, for the nodes without a pool, such as `workers`. It is never
+/// that of a real pool.
+pub(crate) fn choose_pool_name_for_unpooled_nodes<'a>(
+    nodes: impl Iterator<Item = NodePoolFacts<'a>> + Clone,
+) -> &'static str {
     let real = nodes.clone().filter(|it| it.pool.is_none() && !it.is_virtual);
     let name = match real.map(|it| it.is_fargate).min() {
         Some(true) => "fargate",
@@ -293,18 +305,19 @@ pub(crate) fn choose_name_for_no_pool<'a>(nodes: impl Iterator<Item = Member<'a>
     [name, "no-pool"].into_iter().find(is_free).unwrap_or("(none)")
 }
 
-/// The name for those nodes of an inventory that have no pool, as chosen by [`choose_name_for_no_pool`].
-pub(crate) fn name_for_no_pool(nodes: &[Node]) -> &'static str {
-    choose_name_for_no_pool(nodes.iter().map(|node| Member {
+/// The name for those nodes of an inventory that have no pool, as chosen by [`choose_pool_name_for_unpooled_nodes`].
+pub(crate) fn pool_name_for_unpooled_nodes(nodes: &[Node]) -> &'static str {
+    choose_pool_name_for_unpooled_nodes(nodes.iter().map(|node| NodePoolFacts {
         pool: node.pool.as_deref(),
         is_fargate: node.fargate,
         is_virtual: node.virtual_node.is_some(),
     }))
 }
 
-/// The names of the nodes of each pool, as reports print it. `fargate` always means Fargate's nodes.
-pub(crate) fn names_by_pool(nodes: &[Node]) -> BTreeMap<&str, Vec<&str>> {
-    let name_for_no_pool = name_for_no_pool(nodes);
+/// The names of the nodes in each pool, by the pool name that reports print. The pool `fargate` always has all of
+/// Fargate's nodes.
+pub(crate) fn node_names_by_pool(nodes: &[Node]) -> BTreeMap<&str, Vec<&str>> {
+    let name_for_no_pool = pool_name_for_unpooled_nodes(nodes);
     let mut pools: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for node in nodes {
         let pool = node.pool.as_deref().unwrap_or(name_for_no_pool);
@@ -321,23 +334,23 @@ pub(crate) const MOST_POOLS: usize = 40;
 
 /// Every name that `pool/NAME` matches, sorted.
 pub(crate) fn pool_names(nodes: &[Node]) -> Vec<&str> {
-    let name_for_no_pool = name_for_no_pool(nodes);
+    let name_for_no_pool = pool_name_for_unpooled_nodes(nodes);
     let names = nodes
         .iter()
         .map(|node| node.pool.as_deref().unwrap_or(name_for_no_pool));
     Vec::from_iter(names.collect::<BTreeSet<_>>())
 }
 
-/// The whole name of the only node that is called `short` without its domain, as the table prints it. `nodes`
-/// are sorted by name.
-pub(crate) fn full_node_name<'a>(nodes: &'a [Node], short: &str) -> Option<&'a str> {
+/// The full name of the only node whose name is `name_without_domain` plus a domain, since the table prints names without
+/// it. `nodes` must be sorted by name.
+pub(crate) fn full_node_name<'a>(nodes: &'a [Node], name_without_domain: &str) -> Option<&'a str> {
     if nodes
-        .binary_search_by(|node| node.name.as_str().cmp(short))
+        .binary_search_by(|node| node.name.as_str().cmp(name_without_domain))
         .is_ok()
     {
         return None;
     }
-    let start = format!("{short}.");
+    let start = format!("{name_without_domain}.");
     let from = &nodes[nodes.partition_point(|node| node.name < start)..];
     let mut longer = from
         .iter()
@@ -347,7 +360,7 @@ pub(crate) fn full_node_name<'a>(nodes: &'a [Node], short: &str) -> Option<&'a s
     (longer.next().is_none() && domain.contains(char::is_alphabetic)).then_some(name)
 }
 
-/// The name in `KIND/NAME`, as kubectl prints it and takes it: in any letter case, and in the plural too.
+/// The NAME of a text `KIND/NAME`, if KIND is `kind`. As in kubectl, KIND may be in any letter case, and in the plural.
 pub(crate) fn strip_kind_prefix<'a>(text: &'a str, kind: &str) -> Option<&'a str> {
     let (typed, name) = text.trim().split_once('/')?;
     let singular = typed.strip_suffix(['s', 'S']).unwrap_or(typed);

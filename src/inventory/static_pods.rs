@@ -5,14 +5,14 @@
 use std::collections::BTreeSet;
 
 use super::component::Component;
-use super::component_pod::{Claim, is_etcd};
-use super::health::Unwell;
-use super::image::Reference;
+use super::component_pod::{ComponentInPod, is_etcd_member_pod};
+use super::health::UnhealthyContainer;
+use super::image::ImageReference;
 use super::observed::{ObservedPod, non_empty};
 use super::platform::Platform;
 use super::read_gap::Resource;
 use super::{BindingKind, Inventory, Node};
-use crate::platforms::{Hint, Source, kubeadm, rke2};
+use crate::platforms::{Source, SourcedHint, kubeadm, rke2};
 
 /// The components that every control-plane host runs.
 const ON_EVERY_HOST: [Component; 3] = [
@@ -24,7 +24,8 @@ const ON_EVERY_HOST: [Component; 3] = [
 /// The pods of the control plane and of etcd that the cluster shows. `--assume` does not change them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct StaticPods {
-    /// The components with their nodes. A trimmed dump may not name the node.
+    /// Each control plane component that has a pod, with the name of that pod's node. A dump with trimmed fields may not
+    /// name the node.
     present: BTreeSet<(Component, Option<String>)>,
     /// The members of etcd, sorted.
     pub(crate) etcd: Vec<EtcdMember>,
@@ -35,61 +36,65 @@ pub(crate) struct EtcdMember {
     pub(crate) pod: String,
     pub(crate) node: Option<String>,
     /// The member's container, if that does not run.
-    pub(super) unwell: Option<Unwell>,
+    pub(super) unwell: Option<UnhealthyContainer>,
     /// The version of etcd, from the numbers in the tag of the member's image.
     pub(crate) version: Option<semver::Version>,
 }
 
 /// The static pods that a host of the control plane or of etcd lacks.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Missing {
+pub(crate) struct MissingStaticPods {
     pub(crate) components: Vec<Component>,
     /// Whether the host lacks its member of etcd.
     pub(crate) etcd: bool,
-    /// Where to look on the host for the cause.
+    /// Advice on where to look on the host for why the pods are missing.
     pub(crate) look_at: &'static str,
     pub(crate) source: Source,
 }
 
 impl StaticPods {
-    pub(super) fn of(
-        pods: &[ObservedPod],
-        claimed: &[(&ObservedPod, Claim<'_>)],
+    pub(super) fn find_control_plane_and_etcd_pods(
+        all_pods: &[ObservedPod],
+        component_pods: &[(&ObservedPod, ComponentInPod<'_>)],
         hosted_namespace: Option<&str>,
     ) -> Self {
         let node = |pod: &ObservedPod| non_empty(pod.node.as_deref()).map(str::to_owned);
-        let members = pods
+        let members = all_pods
             .iter()
-            .filter(|pod| is_etcd(&pod.meta, hosted_namespace))
+            .filter(|pod| is_etcd_member_pod(&pod.meta, hosted_namespace))
             .map(|pod| {
                 let own = pod.containers.iter().min_by_key(|it| it.name != "etcd");
                 EtcdMember {
                     pod: pod.meta.name.clone(),
                     node: node(pod),
                     version: own.and_then(|it| etcd_version(it.image.as_deref()?)),
-                    unwell: own.and_then(|container| Unwell::of(pod, container)),
+                    unwell: own
+                        .and_then(|container| UnhealthyContainer::from_status_if_unhealthy(pod, container)),
                 }
             });
         let mut etcd: Vec<EtcdMember> = members.collect();
         etcd.sort();
-        let present = claimed.iter().filter(|(pod, claim)| {
+        let present = component_pods.iter().filter(|(pod, claim)| {
             ON_EVERY_HOST.contains(&claim.component)
                 && !pod.has_ended()
-                && !is_etcd(&pod.meta, hosted_namespace)
+                && !is_etcd_member_pod(&pod.meta, hosted_namespace)
         });
         let present = present.map(|(pod, claim)| (claim.component, node(pod))).collect();
         Self { present, etcd }
     }
 
     /// The oldest version of etcd. Members whose image shows no version are ignored.
-    pub(crate) fn oldest_etcd(&self) -> Option<&semver::Version> {
+    pub(crate) fn oldest_etcd_version(&self) -> Option<&semver::Version> {
         self.etcd.iter().filter_map(|it| it.version.as_ref()).min()
     }
 
     /// Whether every control plane node has its member of etcd, and none of those nodes is missing.
     pub(crate) fn shows_all_etcd_members(&self, inventory: &Inventory) -> bool {
         let has_member = |host: Option<&String>| self.etcd.iter().any(|it| it.node.as_ref() == host);
-        let mut nodes = inventory.nodes.iter().filter(|it| it.is_server());
+        let mut nodes = inventory
+            .nodes
+            .iter()
+            .filter(|it| it.is_control_plane_or_etcd_host());
         let mut apiservers = self
             .present
             .iter()
@@ -97,7 +102,7 @@ impl StaticPods {
         nodes.all(|it| has_member(Some(&it.name)))
             && apiservers.all(|(_, host)| has_member(host.as_ref()))
             && inventory.running <= Some(self.etcd.len())
-            && !inventory.may_have_unread(Resource::Nodes)
+            && !inventory.may_lack_objects_of(Resource::Nodes)
     }
 
     /// Whether all members of etcd were found, and each shows its version.
@@ -105,9 +110,14 @@ impl StaticPods {
         self.shows_all_etcd_members(inventory) && self.etcd.iter().all(|it| it.version.is_some())
     }
 
-    /// The Ready hosts that lack a component, or their member of etcd.
-    pub(super) fn hosts_with_missing_pods<'a>(&self, inventory: &'a Inventory) -> Vec<(&'a Node, Missing)> {
-        let Some(layout) = HostLayout::of(inventory).filter(|_| !inventory.may_have_unread(Resource::Pods))
+    /// The Ready control plane and etcd nodes that lack the static pod of a component or of etcd, each with what it
+    /// lacks.
+    pub(super) fn hosts_with_missing_static_pods<'a>(
+        &self,
+        inventory: &'a Inventory,
+    ) -> Vec<(&'a Node, MissingStaticPods)> {
+        let Some(layout) = StaticPodLayout::for_detected_platform(inventory)
+            .filter(|_| !inventory.may_lack_objects_of(Resource::Pods))
         else {
             return Vec::new();
         };
@@ -132,7 +142,7 @@ impl StaticPods {
             let etcd = is_stacked && is_settled && !has_member(host);
             (etcd || !components.is_empty()).then_some((
                 host,
-                Missing {
+                MissingStaticPods {
                     components,
                     etcd,
                     look_at: layout.hint.text,
@@ -144,8 +154,10 @@ impl StaticPods {
         ready.filter_map(of_host).collect()
     }
 
-    /// The components that a host lacks, although another of the `hosts` has them or it has the other two.
-    fn components_missing_on(&self, host: &Node, hosts: &[&Node]) -> Vec<Component> {
+    /// The control plane components whose pod is missing on `host`. A pod counts as missing if another of `all_hosts`
+    /// runs that component, or if `host` runs the other two of kube-apiserver, kube-controller-manager and
+    /// kube-scheduler.
+    fn components_missing_on(&self, host: &Node, all_hosts: &[&Node]) -> Vec<Component> {
         let has_two = ON_EVERY_HOST
             .iter()
             .filter(|it| self.has_pod_on(**it, host))
@@ -154,7 +166,7 @@ impl StaticPods {
         let is_lacking = |&it: &Component| {
             !self.has_pod_on(it, host)
                 && !self.present.contains(&(it, None))
-                && (has_two || hosts.iter().any(|other| self.has_pod_on(it, other)))
+                && (has_two || all_hosts.iter().any(|other| self.has_pod_on(it, other)))
         };
         ON_EVERY_HOST.into_iter().filter(is_lacking).collect()
     }
@@ -164,19 +176,19 @@ impl StaticPods {
     }
 }
 
-/// The hosts of a platform that run the same static pods.
-struct HostLayout {
+/// Which nodes of a platform must all run the same static pods, and which of those pods can be reported as missing.
+struct StaticPodLayout {
     is_host: fn(&Node) -> bool,
-    /// Whether every host must have a member of etcd if any host has one.
+    /// Whether etcd may run on the control plane hosts ("stacked"). If one host then has an etcd pod, all must have one.
     may_stack_etcd: bool,
-    /// Whether only a member of etcd can be reported as missing, because the platform replaces its hosts, or lets each
-    /// disable components.
+    /// Whether only etcd's pod can be reported as missing, because the platform replaces its control plane nodes, or lets
+    /// each of them disable components.
     is_only_etcd: bool,
-    hint: Hint,
+    hint: SourcedHint,
 }
 
-impl HostLayout {
-    fn of(inventory: &Inventory) -> Option<Self> {
+impl StaticPodLayout {
+    fn for_detected_platform(inventory: &Inventory) -> Option<Self> {
         let platform = inventory.platform.as_ref()?.platform;
         if let Some(hint) = platform.spec().static_pods {
             return Some(Self {
@@ -208,7 +220,7 @@ impl HostLayout {
 
 /// The version in the tag of an etcd image. The `-0` of `3.6.4-0` numbers the image, and is no pre-release.
 fn etcd_version(image: &str) -> Option<semver::Version> {
-    let tag: semver::Version = Reference::parse(image)
+    let tag: semver::Version = ImageReference::parse(image)
         .tag?
         .trim_start_matches('v')
         .parse()

@@ -1,6 +1,6 @@
 //! The taints of a Node that matter: those with a known meaning, and those that keep the pods of other nodes away.
 
-use super::labels::{is_known_taint, is_server_taint};
+use super::labels::{is_control_plane_taint, is_taint_with_known_meaning};
 
 /// The effects with which a node takes only the pods that tolerate the taint.
 const REPELLING_EFFECTS: [&str; 2] = ["NoSchedule", "NoExecute"];
@@ -13,15 +13,17 @@ const CONDITION_TAINT_PREFIX: &str = "node.kubernetes.io/";
 pub struct Taint {
     pub key: String,
     pub value: String,
-    /// The taint's effect; `None` unless it keeps pods away. Files saved in earlier forms have no effects.
+    /// The taint's effect, `NoSchedule` or `NoExecute`; `None` unless it keeps pods away. Files saved in earlier formats
+    /// have no effects.
     pub effect: Option<&'static str>,
 }
 
 impl Taint {
-    /// Makes a taint; `None` unless it has a known meaning or keeps pods away. A server's taint that is only a preference
-    /// keeps no pod away.
+    /// Makes a taint; `None` unless it has a known meaning or keeps pods away. A control plane taint with the effect
+    /// `PreferNoSchedule` keeps no pod away, and is dropped.
     pub(crate) fn new_if_relevant(key: String, value: String, effect: &[u8]) -> Option<Self> {
-        let is_known = is_known_taint(&key) && !(effect == b"PreferNoSchedule" && is_server_taint(&key));
+        let is_known = is_taint_with_known_meaning(&key)
+            && !(effect == b"PreferNoSchedule" && is_control_plane_taint(&key));
         let effect = REPELLING_EFFECTS
             .into_iter()
             .find(|known| known.as_bytes() == effect);

@@ -24,7 +24,7 @@ impl Minor {
         Self(self.0.saturating_add(1))
     }
 
-    /// The minor this many below, at least 1.0.
+    /// The minor that is `minors` older than this one, but not below 1.0.
     #[must_use]
     pub const fn older_by(self, minors: u16) -> Self {
         Self(self.0.saturating_sub(minors))
@@ -89,11 +89,12 @@ impl Version {
         self.minor
     }
 
-    /// A version with this one's minor, but with the text and the patch of another project's version.
+    /// A copy with the same minor, but with this text and patch. It is for projects that number their releases
+    /// differently from Kubernetes.
     #[must_use]
-    pub(crate) fn with_text_and_patch(&self, raw: &str, patch: u64) -> Self {
+    pub(crate) fn with_text_and_patch(&self, raw_version_text: &str, patch: u64) -> Self {
         Self {
-            raw: raw.into(),
+            raw: raw_version_text.into(),
             minor: self.minor,
             patch: Some(patch),
         }
@@ -118,7 +119,7 @@ impl Version {
     }
 
     /// The part of the version that follows its numbers, with its `-` or `+`.
-    pub(crate) fn suffix(&self) -> &str {
+    pub(crate) fn suffix_after_numbers(&self) -> &str {
         self.raw.find(['-', '+']).map_or("", |at| &self.raw[at..])
     }
 }

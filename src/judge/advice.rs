@@ -2,34 +2,38 @@
 
 use super::plans::Plans;
 use super::risks::AdviceAndRiskInputs;
-use crate::advice::{self, Access, Advice, Request};
+use crate::advice::{self, Advice, ClusterAccess, RunbookRequest};
 use crate::plan::steps::{Direction, Plan};
 use crate::policy::skew_policy::Policy;
 use crate::report::{Mode, Source};
 use crate::run_flags::RunFlags;
 
 impl AdviceAndRiskInputs<'_> {
-    /// The commands and warnings for each step of the plans. Empty if there is no goal.
-    pub(super) fn advice(
+    /// The commands and warnings for each step of the plans. Empty if there is no version to upgrade or roll back to.
+    pub(super) fn advice_for_steps(
         &self,
         plans: &Plans,
         policy: &Policy,
         source: &Source,
-        cluster_entry: Option<String>,
+        kubeconfig_cluster_name: Option<String>,
     ) -> Advice {
         let (Some(rest), options) = (&self.progress.rest, self.options) else {
             return Advice::default();
         };
-        let request = Request {
+        let request = RunbookRequest {
             rest,
             planned: plans.plan.as_ref().map_or(0, |plan| plan.steps.len()),
             lacks_data: self.is_incomplete && !options.question.allow_incomplete,
             without_kube_proxy: self.nodes_to_warn_of_missing_kube_proxy(plans),
         };
-        let finish_nodes = options.plan.finish_nodes_to_repeat(rest, self.inventory);
-        let mut access = source.access(options.flags_to_repeat(source.mode == Mode::Live, finish_nodes));
-        access.cluster_entry = cluster_entry;
-        let stopping = self.risks_replacing_commands(plans);
+        let finish_nodes = options
+            .plan
+            .finish_nodes_flag_for_rerun_command(rest, self.inventory);
+        let mut access = source.access_for_generated_commands(
+            options.flags_to_repeat_this_run(source.mode == Mode::Live, finish_nodes),
+        );
+        access.cluster_entry = kubeconfig_cluster_name;
+        let stopping = self.risks_that_make_upgrade_commands_fail(plans);
         let ending_images: Vec<_> = stopping
             .iter()
             .map(|risk| (risk.steps(), &risk.open_nodes[..]))
@@ -42,15 +46,16 @@ impl AdviceAndRiskInputs<'_> {
             },
             ..Plan::default()
         };
-        let plan = (plans.plan_with_patch().unwrap_or(&no_steps), &request);
-        advice::advise(self.inventory, &ending_images, policy, plan, &access)
+        let plan = (plans.plan_including_patch_steps().unwrap_or(&no_steps), &request);
+        advice::build_runbook_advice(self.inventory, &ending_images, policy, plan, &access)
     }
 }
 
 impl Source {
-    /// How commands reach this cluster. `question_flags` has the flags that are not about the connection.
-    pub(crate) fn access(&self, question_flags: RunFlags) -> Access {
+    /// The context and flags with which generated commands reach this cluster. `non_connection_flags` are the other flags
+    /// of this run that those commands repeat.
+    pub(crate) fn access_for_generated_commands(&self, non_connection_flags: RunFlags) -> ClusterAccess {
         let context = self.context.clone().filter(|_| self.mode == Mode::Live);
-        Access::new(question_flags, &self.connection, context)
+        ClusterAccess::new(non_connection_flags, &self.connection, context)
     }
 }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::collect::error_chain::{chain, join_messages};
+use crate::collect::error_chain::{error_and_its_causes, join_messages_without_repeats};
 use crate::inventory::assumption::AssumeError;
 use crate::render::escape::visible;
 
@@ -26,20 +26,20 @@ impl Error {
 
     /// Converts an error, and keeps the chain of its sources.
     pub(crate) fn from_error(error: &(dyn std::error::Error + 'static)) -> Self {
-        let chain = chain(error).map(ToString::to_string).collect();
+        let chain = error_and_its_causes(error).map(ToString::to_string).collect();
         Self { chain, hint: None }
     }
 
     /// The error for a selector in `flag` that does not fit the cluster.
-    pub(super) fn unmatched_selector(flag: &str, error: &AssumeError) -> Self {
+    pub(super) fn for_unmatched_selector(flag: &str, error: &AssumeError) -> Self {
         Self::new(flag)
-            .because(error.to_string())
+            .with_cause(error.to_string())
             .hint("a selector is node/NAME, pool/NAME, a label KEY=VALUE, or with --assume a component")
     }
 
     /// Adds a cause.
     #[must_use]
-    pub(crate) fn because(mut self, cause: impl Into<String>) -> Self {
+    pub(crate) fn with_cause(mut self, cause: impl Into<String>) -> Self {
         self.chain.push(cause.into());
         self
     }
@@ -51,28 +51,28 @@ impl Error {
         self
     }
 
-    /// What to do next, in the words of the command line.
+    /// A hint that tells the user what to do about the error, in terms of commands and flags.
     pub fn advice(&self) -> Option<&str> {
         self.hint.as_deref()
     }
 
-    /// The causes in one line, without the line breaks that a path or a name may contain.
-    pub(crate) fn line(&self) -> String {
-        visible(&join_messages(&self.chain)).into_owned()
+    /// The error message and its causes in one line, without the line breaks that a path or a name may contain.
+    pub(crate) fn message_in_one_line(&self) -> String {
+        visible(&join_messages_without_repeats(&self.chain)).into_owned()
     }
 
-    /// The causes in one line, followed by the hint if there is one.
-    pub(crate) fn with_hint(&self) -> String {
+    /// The error message and its causes in one line, followed by the hint if there is one.
+    pub(crate) fn message_with_hint(&self) -> String {
         match &self.hint {
-            Some(hint) => format!("{}; {hint}", self.line()),
-            None => self.line(),
+            Some(hint) => format!("{}; {hint}", self.message_in_one_line()),
+            None => self.message_in_one_line(),
         }
     }
 }
 
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.line())
+        f.write_str(&self.message_in_one_line())
     }
 }
 

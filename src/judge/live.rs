@@ -1,13 +1,13 @@
-//! Snapshots of a live cluster: one read, or [`Updates`] as it changes, for `-w`, `-i` and the gate server.
+//! Snapshots of a live cluster: one read, or [`ClusterUpdates`] as it changes, for `-w`, `-i` and the gate server.
 
 use std::time::Instant;
 
 use super::error::Error;
-use super::options::{Options, Scope};
-use super::snapshot::{Origin, Reading, Snapshot, Unread};
+use super::options::{Options, ReadScope};
+use super::snapshot::{Snapshot, SnapshotFailure, SnapshotOrigin, SnapshotRequest};
 use crate::collect::connect::{ConnectError, ConnectErrorKind, ConnectOptions, Connection, Console};
-use crate::collect::live::{self, Follower, LiveRequest, LiveSource};
-use crate::collect::masking::Masker;
+use crate::collect::live::{self, ClusterFollower, ClusterReadRequest, LiveSource};
+use crate::collect::masking::SecretMasker;
 use crate::collect::update::Update;
 use crate::inventory::observed::Observed;
 use crate::report::{ReadAt, Source};
@@ -22,22 +22,24 @@ impl Snapshot {
             context: context.map(str::to_owned),
             ..ConnectOptions::default()
         };
-        Self::read_cluster(&connect, None, &options.scope, Console::stderr(0)).map_err(Unread::into_error)
+        Self::read_cluster(&connect, None, &options.scope, Console::stderr(0))
+            .map_err(SnapshotFailure::into_error)
     }
 
     fn read_cluster(
         connect: &ConnectOptions,
         chunk_size: Option<u32>,
-        scope: &Scope,
+        scope: &ReadScope,
         console: Console,
-    ) -> Result<Self, Unread> {
-        let unread = |error| Unread::of(&error, connect);
-        let connection = Connection::open_with(&with_read_cap(connect, scope), console).map_err(unread)?;
-        let request = live_request(chunk_size, scope);
+    ) -> Result<Self, SnapshotFailure> {
+        let unread = |error| SnapshotFailure::from_connect_error(&error, connect);
+        let connection = Connection::open_with(&connect_options_with_size_limit(connect, scope), console)
+            .map_err(unread)?;
+        let request = live_request_for_scope(chunk_size, scope);
         let read = live::observe(&connection, &request).map_err(unread)?;
         Ok(Self::from_live_read(
             read,
-            connection.masker(),
+            connection.credential_masker(),
             connection.cluster_entry,
             scope,
         ))
@@ -45,9 +47,9 @@ impl Snapshot {
 
     fn from_live_read(
         (observed, live): (Observed, LiveSource),
-        masker: Masker,
-        cluster_entry: Option<String>,
-        scope: &Scope,
+        masker: SecretMasker,
+        kubeconfig_cluster_name: Option<String>,
+        scope: &ReadScope,
     ) -> Self {
         let source = Source {
             context: live.context,
@@ -57,7 +59,7 @@ impl Snapshot {
         };
         Self {
             masker,
-            cluster_entry,
+            cluster_entry: kubeconfig_cluster_name,
             read_at: ReadAt(Some(jiff::Timestamp::now())),
             nodes_out_of_reach: live.nodes_out_of_reach,
             ..Self::new(observed, source, scope)
@@ -65,26 +67,26 @@ impl Snapshot {
     }
 }
 
-impl Reading {
+impl SnapshotRequest {
     /// Reads the cluster once, and writes its warnings to this console.
-    pub(crate) fn read_with(&self, console: Console) -> Result<Snapshot, Unread> {
+    pub(crate) fn read_with_console(&self, console: Console) -> Result<Snapshot, SnapshotFailure> {
         match &self.origin {
-            Origin::Live { connect, chunk_size } => {
+            SnapshotOrigin::Live { connect, chunk_size } => {
                 Snapshot::read_cluster(connect, *chunk_size, &self.scope, console)
             }
-            Origin::Files(_) | Origin::Example(_) => self.read(),
+            SnapshotOrigin::Files(_) | SnapshotOrigin::Example(_) => self.read(),
         }
     }
 }
 
-fn with_read_cap(connect: &ConnectOptions, scope: &Scope) -> ConnectOptions {
+fn connect_options_with_size_limit(connect: &ConnectOptions, scope: &ReadScope) -> ConnectOptions {
     let mut connect = connect.clone();
     connect.shared.cap = scope.cap;
     connect
 }
 
-fn live_request(chunk_size: Option<u32>, scope: &Scope) -> LiveRequest {
-    LiveRequest {
+fn live_request_for_scope(chunk_size: Option<u32>, scope: &ReadScope) -> ClusterReadRequest {
+    ClusterReadRequest {
         hosted: scope.hosted.clone(),
         chunk_size,
         wanted: scope.labels_to_keep(),
@@ -94,10 +96,10 @@ fn live_request(chunk_size: Option<u32>, scope: &Scope) -> LiveRequest {
     }
 }
 
-impl Unread {
-    pub(crate) fn of(error: &ConnectError, connect: &ConnectOptions) -> Self {
+impl SnapshotFailure {
+    pub(crate) fn from_connect_error(error: &ConnectError, connect: &ConnectOptions) -> Self {
         let mut failure = Error::from_error(error);
-        if let Some(hint) = error.hint_with(connect) {
+        if let Some(hint) = error.hint_with_connection_flags(connect) {
             failure = failure.hint(hint);
         }
         // A wrong certificate or proxy also prevents a connection, but it is the user's mistake and not an unreachable
@@ -114,20 +116,21 @@ impl Unread {
     }
 }
 
-pub(crate) struct Updates {
-    pub(crate) follower: Follower,
-    scope: Scope,
+pub(crate) struct ClusterUpdates {
+    pub(crate) follower: ClusterFollower,
+    scope: ReadScope,
 }
 
-impl Updates {
-    /// The updates of the live cluster that `reading` names; `None` for a dump or the example. Nothing is contacted yet.
-    pub(crate) fn of(reading: &Reading) -> Option<Self> {
-        let Origin::Live { connect, chunk_size } = &reading.origin else {
+impl ClusterUpdates {
+    /// A stream of snapshots of the live cluster that `reading` names; `None` for a dump or the example. Nothing is
+    /// contacted yet.
+    pub(crate) fn for_live_cluster(reading: &SnapshotRequest) -> Option<Self> {
+        let SnapshotOrigin::Live { connect, chunk_size } = &reading.origin else {
             return None;
         };
-        let request = live_request(*chunk_size, &reading.scope);
-        let follower = Follower::new(
-            with_read_cap(connect, &reading.scope),
+        let request = live_request_for_scope(*chunk_size, &reading.scope);
+        let follower = ClusterFollower::new(
+            connect_options_with_size_limit(connect, &reading.scope),
             request,
             Console::stderr(connect.verbosity),
         );
@@ -138,34 +141,42 @@ impl Updates {
     }
 
     /// Waits for the first snapshot, and returns it with the time at which its read began.
-    pub(crate) fn first(&mut self) -> Result<(Snapshot, Instant), Unread> {
+    pub(crate) fn first_snapshot_and_start_time(&mut self) -> Result<(Snapshot, Instant), SnapshotFailure> {
         loop {
-            if let Update::Changed(snapshot, as_of) = self.read()? {
+            if let Update::Changed(snapshot, as_of) = self.next_update()? {
                 return Ok((snapshot, as_of));
             }
         }
     }
 
     /// The next update, or why the cluster could not be read. The call after a failure tries again.
-    pub(crate) fn read(&mut self) -> Result<Update<Snapshot>, Unread> {
-        let update = self.follower.update();
+    pub(crate) fn next_update(&mut self) -> Result<Update<Snapshot>, SnapshotFailure> {
+        let update = self.follower.wait_for_next_update();
         let follower = &self.follower;
-        let update = update.map_err(|error| Unread::of(&error, &follower.options))?;
+        let update =
+            update.map_err(|error| SnapshotFailure::from_connect_error(&error, &follower.options))?;
         Ok(update.map(|read| {
-            Snapshot::from_live_read(read, follower.masker(), follower.cluster_entry(), &self.scope)
+            Snapshot::from_live_read(
+                read,
+                follower.credential_masker(),
+                follower.cluster_name_in_kubeconfig(),
+                &self.scope,
+            )
         }))
     }
 }
 
 /// The stream of updates ends only after Ctrl-C. A failed read is an update too, and is repeated after a pause.
-impl Iterator for Updates {
+impl Iterator for ClusterUpdates {
     type Item = Update<Snapshot>;
 
     fn next(&mut self) -> Option<Self::Item> {
-        match self.read() {
+        match self.next_update() {
             Ok(update) => Some(update),
-            Err(Unread::Unreachable(error) | Unread::Failed(error)) => Some(Update::Stale(error.line())),
-            Err(Unread::Interrupted) => None,
+            Err(SnapshotFailure::Unreachable(error) | SnapshotFailure::Failed(error)) => {
+                Some(Update::Stale(error.message_in_one_line()))
+            }
+            Err(SnapshotFailure::Interrupted) => None,
         }
     }
 }

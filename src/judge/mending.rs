@@ -13,7 +13,7 @@ use crate::policy::evidence::{Behind, Evidence, Limit, Newer, Pair, Subject};
 use crate::policy::skew_policy::Policy;
 
 /// Finds the steps of a plan that resolve a finding. It indexes the steps by node and component.
-pub(super) struct ResolvingSteps<'a> {
+pub(super) struct ResolvingStepFinder<'a> {
     steps: &'a [Step],
     kubelets: HashMap<&'a str, Vec<&'a Step>>,
     kube_proxies: HashMap<&'a str, Vec<&'a Step>>,
@@ -21,7 +21,7 @@ pub(super) struct ResolvingSteps<'a> {
     policy: &'a Policy,
 }
 
-impl<'a> ResolvingSteps<'a> {
+impl<'a> ResolvingStepFinder<'a> {
     pub(super) fn new(steps: &'a [Step], inventory: &'a Inventory, policy: &'a Policy) -> Self {
         let mut kubelets: HashMap<&str, Vec<&Step>> = HashMap::default();
         let mut kube_proxies: HashMap<&str, Vec<&Step>> = HashMap::default();
@@ -45,22 +45,28 @@ impl<'a> ResolvingSteps<'a> {
     }
 
     /// The numbers of the steps that resolve the finding with this evidence.
-    pub(super) fn steps_resolving(&self, evidence: &Evidence) -> Vec<usize> {
+    pub(super) fn step_numbers_resolving(&self, evidence: &Evidence) -> Vec<usize> {
         match evidence {
-            _ if evidence.terms_if_version_chosen_by_platform().is_some() => Vec::new(),
-            Evidence::Behind(behind) if behind.component.is_manager() => self.steps_for_old_managers(behind),
-            Evidence::Behind(behind) => self.steps_for_old_nodes(behind),
-            Evidence::Newer(newer) if newer.back_to.is_some() => self.steps_for_rollback(newer),
-            Evidence::Newer(newer) => self.hops_until(newer.groups.last().map(|group| group.minor)),
+            _ if evidence.cloud_manager_if_platform_picks_version().is_some() => Vec::new(),
+            Evidence::Behind(behind) if behind.component.is_manager() => {
+                self.steps_upgrading_lagging_managers(behind)
+            }
+            Evidence::Behind(behind) => self.steps_upgrading_lagging_nodes(behind),
+            Evidence::Newer(newer) if newer.back_to.is_some() => {
+                self.steps_downgrading_newer_components(newer)
+            }
+            Evidence::Newer(newer) => {
+                self.control_plane_step_numbers_up_to(newer.groups.last().map(|group| group.minor))
+            }
             Evidence::Spread(spread) => {
                 let allowed = match spread.limit {
                     Limit::Minors { allowed, .. } => allowed,
                     Limit::MinCompatibility { .. } => 0,
                 };
-                self.hops_until(Some(spread.newest.older_by(allowed)))
+                self.control_plane_step_numbers_up_to(Some(spread.newest.older_by(allowed)))
             }
-            Evidence::Pair(apart) => self.steps_for_pair(apart),
-            Evidence::MustGoFirst(first) => self.steps_for_rollback(&first.newer),
+            Evidence::Pair(apart) => self.steps_fixing_kube_proxy_kubelet_skew(apart),
+            Evidence::MustGoFirst(first) => self.steps_downgrading_newer_components(&first.newer),
             Evidence::Client(_)
             | Evidence::Path(_)
             | Evidence::Runtime(_)
@@ -76,7 +82,7 @@ impl<'a> ResolvingSteps<'a> {
         }
     }
 
-    fn steps_that_move(&self, component: Component, node: &str) -> &[&'a Step] {
+    fn steps_changing_component_on_node(&self, component: Component, node: &str) -> &[&'a Step] {
         let moved = match component {
             Component::KubeProxy => &self.kube_proxies,
             _ => &self.kubelets,
@@ -84,11 +90,11 @@ impl<'a> ResolvingSteps<'a> {
         moved.get(node).map_or(&[], Vec::as_slice)
     }
 
-    fn steps_for_old_nodes(&self, behind: &Behind) -> Vec<usize> {
+    fn steps_upgrading_lagging_nodes(&self, behind: &Behind) -> Vec<usize> {
         let mut numbers = BTreeSet::new();
         for group in &behind.groups {
             for node in group.subjects.iter().filter_map(Subject::node) {
-                for step in self.steps_that_move(behind.component, node) {
+                for step in self.steps_changing_component_on_node(behind.component, node) {
                     numbers.insert(step.number);
                     if step.to >= group.within {
                         break;
@@ -100,7 +106,7 @@ impl<'a> ResolvingSteps<'a> {
     }
 
     /// The numbers of the steps of a rollback that downgrade the components in `newer`.
-    fn steps_for_rollback(&self, newer: &Newer) -> Vec<usize> {
+    fn steps_downgrading_newer_components(&self, newer: &Newer) -> Vec<usize> {
         let component = newer.component;
         if component.is_manager() {
             let steps = self.steps.iter();
@@ -109,14 +115,14 @@ impl<'a> ResolvingSteps<'a> {
         }
         let subjects = newer.groups.iter().flat_map(|group| &group.subjects);
         let steps = subjects.flat_map(|subject| match subject.node() {
-            Some(node) => self.steps_that_move(component, node),
+            Some(node) => self.steps_changing_component_on_node(component, node),
             None => &[],
         });
         let numbers: BTreeSet<usize> = steps.map(|step| step.number).collect();
         numbers.into_iter().collect()
     }
 
-    fn steps_for_old_managers(&self, behind: &Behind) -> Vec<usize> {
+    fn steps_upgrading_lagging_managers(&self, behind: &Behind) -> Vec<usize> {
         let within = behind.groups.iter().map(|group| group.within).max();
         let raises = |step: &&Step| {
             step.kind == StepKind::ControlPlane
@@ -124,32 +130,33 @@ impl<'a> ResolvingSteps<'a> {
                 && step.component.is_none_or(|moved| moved == behind.component)
         };
         let raising = self.steps.iter().filter(raises);
-        let numbers = step_numbers_until(raising, within);
+        let numbers = step_numbers_until_minor_is_reached(raising, within);
         if numbers.is_empty() {
-            self.hops_until(within)
+            self.control_plane_step_numbers_up_to(within)
         } else {
             numbers
         }
     }
 
-    /// The numbers of the control plane upgrades that are needed until the oldest kube-apiserver runs `minor`.
-    fn hops_until(&self, minor: Option<Minor>) -> Vec<usize> {
+    /// The numbers of the control plane upgrade steps that are needed until the oldest kube-apiserver runs `last_minor`;
+    /// with `None`, of all of them.
+    fn control_plane_step_numbers_up_to(&self, last_minor: Option<Minor>) -> Vec<usize> {
         let hops = self.steps.iter();
-        step_numbers_until(
+        step_numbers_until_minor_is_reached(
             hops.filter(|step| matches!(step.kind, StepKind::Hop | StepKind::Emulation)),
-            minor,
+            last_minor,
         )
     }
 
-    fn steps_for_pair(&self, apart: &Pair) -> Vec<usize> {
-        let Some(node) = self.inventory.node(&apart.node) else {
+    fn steps_fixing_kube_proxy_kubelet_skew(&self, skew_evidence: &Pair) -> Vec<usize> {
+        let Some(node) = self.inventory.node(&skew_evidence.node) else {
             return Vec::new();
         };
-        let mut kubelet = apart.kubelet;
+        let mut kubelet = skew_evidence.kubelet;
         let versions = node.proxies.iter().filter_map(|proxy| proxy.version.as_ref());
         let mut proxies: Vec<Minor> = versions.map(Version::minor).collect();
-        let of_kubelet = self.steps_that_move(Component::Kubelet, &node.name);
-        let of_proxies = self.steps_that_move(Component::KubeProxy, &node.name);
+        let of_kubelet = self.steps_changing_component_on_node(Component::Kubelet, &node.name);
+        let of_proxies = self.steps_changing_component_on_node(Component::KubeProxy, &node.name);
         let numbers: BTreeSet<usize> = of_kubelet
             .iter()
             .chain(of_proxies)
@@ -168,7 +175,7 @@ impl<'a> ResolvingSteps<'a> {
             }
             if !proxies
                 .iter()
-                .any(|proxy| self.policy.is_pair_apart(*proxy, kubelet))
+                .any(|proxy| self.policy.is_kube_proxy_too_far_from_kubelet(*proxy, kubelet))
             {
                 break;
             }
@@ -177,8 +184,11 @@ impl<'a> ResolvingSteps<'a> {
     }
 }
 
-/// The numbers of these steps, up to the first that reaches `minor`.
-fn step_numbers_until<'a>(steps: impl Iterator<Item = &'a Step>, minor: Option<Minor>) -> Vec<usize> {
+/// The numbers of these steps, up to and including the first that reaches `minor`; with `None`, of all of them.
+fn step_numbers_until_minor_is_reached<'a>(
+    steps: impl Iterator<Item = &'a Step>,
+    minor: Option<Minor>,
+) -> Vec<usize> {
     let mut numbers = Vec::new();
     for step in steps {
         numbers.push(step.number);

@@ -16,11 +16,11 @@ mod stages;
 
 pub use error::Error;
 #[cfg(feature = "live")]
-pub(crate) use live::Updates;
+pub(crate) use live::ClusterUpdates;
 pub use options::Options;
-pub(crate) use options::{Scope, today};
+pub(crate) use options::{ReadScope, today};
 #[cfg(feature = "tui")]
-pub(crate) use seen::ReadCluster;
+pub(crate) use seen::ClusterToJudge;
 pub use snapshot::Snapshot;
-pub(crate) use snapshot::{Origin, Reading, Unread};
+pub(crate) use snapshot::{SnapshotFailure, SnapshotOrigin, SnapshotRequest};
 pub use stages::{judge, judge_inventory};

@@ -5,10 +5,10 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
 use super::error::Error;
-use crate::collect::cap::Cap;
+use crate::collect::cap::ObjectCountCap;
 use crate::inventory::Inventory;
 use crate::inventory::assumption::{self, Assumption};
-use crate::inventory::labels::Wanted;
+use crate::inventory::labels::WantedMetadataKeys;
 use crate::inventory::selector::NodeSelector;
 use crate::plan::PlanOptions;
 use crate::policy::gate::Gate;
@@ -16,11 +16,12 @@ use crate::policy::platforms::{self, PolicyChoice};
 use crate::policy::question::{FailOn, Question, Target};
 use crate::policy::waivers::{Acceptance, Accepted};
 use crate::policy::{target, waiver_file};
-use crate::report::Expects;
+use crate::report::ExpectedProgress;
 use crate::risks::Risk;
 use crate::run_flags::{Flag, RunFlags};
 
-/// What to ask about a cluster. Each method is the flag of the same name; without any, today's state is checked.
+/// The options for checking a cluster. Each method sets the command-line flag of the same name. Without any, the cluster
+/// is checked as it is now, with no upgrade target.
 ///
 /// Give the same options when the [`Snapshot`](super::Snapshot) is read, which keeps only the labels that they need.
 #[derive(Clone, Debug, Default)]
@@ -38,19 +39,21 @@ pub struct Options {
     pub(crate) fail_on_skip: bool,
     /// `--preflight`, which also sets `allow_reached` and `fail_on_skip`.
     pub(crate) preflight: bool,
-    /// Whether the user asked for the check of drains, and so must be told if it was not made.
+    /// Whether the user asked to check if disruption budgets block node drains, and so must be told if that check was not
+    /// made.
     pub(crate) check_drains: bool,
-    /// Whether this cluster is one of many that are checked together. Such a cluster is always done if it runs the target
-    /// or is past it.
+    /// Whether this cluster is one of several that are checked together. The target of such a cluster counts as reached
+    /// if the control plane runs it or is past it, even without `--allow-reached`.
     pub(crate) is_one_of_many: bool,
-    pub(crate) scope: Scope,
-    /// The typed flags that the other fields do not show: files, the rollout list and the threshold.
+    pub(crate) scope: ReadScope,
+    /// The flags, as typed, that generated commands must repeat and that the other fields cannot reproduce: paths of
+    /// files, `--rollout` and `--fail-on`.
     pub(crate) typed_flags: RunFlags,
 }
 
 /// The options that decide what is read. Snapshots of one cluster with the same scope can replace each other.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Scope {
+pub(crate) struct ReadScope {
     /// The namespace of a hosted control plane: the value of `-n`, unless that is kube-system.
     pub(crate) hosted: Option<String>,
     /// The node labels to keep in a snapshot, besides those that every check needs.
@@ -59,17 +62,17 @@ pub(crate) struct Scope {
     pub(crate) kubectl_version: Option<String>,
     pub(crate) pool_label: Option<String>,
     pub(crate) check_drains: bool,
-    pub(crate) cap: Cap,
+    pub(crate) cap: ObjectCountCap,
 }
 
-impl Scope {
-    pub(super) fn labels_to_keep(&self) -> Wanted {
-        Wanted::new(self.labels.iter().chain(&self.pool_label).cloned())
+impl ReadScope {
+    pub(super) fn labels_to_keep(&self) -> WantedMetadataKeys {
+        WantedMetadataKeys::new(self.labels.iter().chain(&self.pool_label).cloned())
     }
 }
 
 impl Options {
-    /// Checks today's state by the policy of the platform that is detected.
+    /// The default options: no upgrade target, and the skew policy of the detected platform.
     pub fn new() -> Self {
         Self::default()
     }
@@ -118,7 +121,7 @@ impl Options {
         self
     }
 
-    /// Fails the gate if there is a [`Risk`](crate::Risk) that no waiver covers.
+    /// Fails the gate if there is a [`Risk`] that no waiver covers.
     #[must_use]
     pub fn fail_on_risk(mut self, fail: bool) -> Self {
         self.fail_on_risk = fail;
@@ -126,7 +129,7 @@ impl Options {
     }
 
     /// Fails the gate if the target is more than one minor above the oldest kube-apiserver, unless a waiver covers
-    /// `version-skew/upgrade-path`. For a caller that installs the target in one move.
+    /// `version-skew/upgrade-path`. Use it if the target will be installed directly, without the minors in between.
     #[must_use]
     pub fn fail_on_skip(mut self, fail: bool) -> Self {
         self.fail_on_skip = fail;
@@ -147,7 +150,7 @@ impl Options {
         self
     }
 
-    /// The label that names the pool of a node, where it is none of the known ones.
+    /// The node label that names a node's pool, for a cluster that uses none of the well-known pool labels.
     #[must_use]
     pub fn pool_label(mut self, key: impl Into<String>) -> Self {
         self.scope.pool_label = Some(key.into());
@@ -166,7 +169,7 @@ impl Options {
     /// Checks the cluster as if some nodes or a component already ran a minor: `pool/gpu=1.36`. Repeatable.
     pub fn assume(mut self, assumption: &str) -> Result<Self, Error> {
         let assumption: Assumption = assumption.parse().map_err(|error| Error::from_error(&error))?;
-        self.keep_labels_of(&assumption.selector);
+        self.keep_labels_needed_by(&assumption.selector);
         self.assume.push(assumption);
         Ok(self)
     }
@@ -174,12 +177,13 @@ impl Options {
     /// Leaves nodes out: `node/NAME`, `pool/NAME` or a label `KEY=VALUE`. Repeatable.
     pub fn exclude(mut self, selector: &str) -> Result<Self, Error> {
         let selector: NodeSelector = selector.parse().map_err(|error| Error::from_error(&error))?;
-        self.keep_labels_of(&selector);
+        self.keep_labels_needed_by(&selector);
         self.exclude.push(selector);
         Ok(self)
     }
 
-    /// Accepts findings by the text of a waiver file. Their dates are compared with the day of this call, in UTC.
+    /// Adds the waivers in this text of a waiver file, as `--accept` does. Their expiry dates are compared with the day
+    /// of this call, in UTC.
     pub fn accept(mut self, waivers: &str) -> Result<Self, Error> {
         let list = waiver_file::from_text("waivers", waivers).map_err(|error| Error::from_error(&error))?;
         self.question.waivers.list.extend(list);
@@ -187,7 +191,8 @@ impl Options {
         Ok(self)
     }
 
-    /// Builds options from those of each stage. Only tests use this.
+    /// Builds options directly from the question, the choice of policy and the options of the planner. Only tests use
+    /// this.
     #[doc(hidden)]
     pub fn of_stages(question: Question, policy: PolicyChoice, plan: PlanOptions) -> Self {
         Self {
@@ -198,11 +203,19 @@ impl Options {
         }
     }
 
-    /// The question for this cluster. A target that counts as reached is removed from the question and returned beside
-    /// it.
-    pub(super) fn question_for(&self, inventory: &Inventory) -> Result<(Question, Option<String>), Error> {
+    /// What to check on this cluster, with the names of `--rollout` resolved. If the target counts as already reached, it
+    /// is removed from the question and returned as text beside it.
+    pub(super) fn question_and_target_text_if_reached(
+        &self,
+        inventory: &Inventory,
+    ) -> Result<(Question, Option<String>), Error> {
         let mut question = self.question.clone();
-        let reached = target::text_if_reached(&question, inventory, self.allow_reached, self.is_one_of_many);
+        let reached = target::target_text_if_already_reached(
+            &question,
+            inventory,
+            self.allow_reached,
+            self.is_one_of_many,
+        );
         if reached.is_some() {
             (question.target, question.rollback) = (None, false);
             if self.allow_reached {
@@ -215,14 +228,14 @@ impl Options {
         let rollout = question
             .rollout
             .take()
-            .map(|names| assumption::resolve_rollout_names(inventory, names));
+            .map(|names| assumption::resolve_rollout_flag_to_node_names(inventory, names));
         question.rollout = rollout
             .transpose()
-            .map_err(|error| Error::unmatched_selector("--rollout", &error))?;
+            .map_err(|error| Error::for_unmatched_selector("--rollout", &error))?;
         // A rollback to an earlier patch is not a typing error, so it is not rejected here. It becomes a gap later.
         let back = question.target.as_ref().filter(|_| question.rollback);
         if back
-            .and_then(|it| target::patch_to_go_back_to(it, inventory))
+            .and_then(|it| target::release_if_rollback_within_minor(it, inventory))
             .is_none()
         {
             question
@@ -232,40 +245,44 @@ impl Options {
         Ok((question, reached))
     }
 
-    pub(super) fn expected_progress(&self) -> Expects {
+    pub(super) fn expected_progress(&self) -> ExpectedProgress {
         if self.verify && self.question.target.is_some() {
-            Expects::End
+            ExpectedProgress::AtTarget
         } else if self.allow_reached {
-            Expects::Either
+            ExpectedProgress::BeforeOrAtTarget
         } else {
-            Expects::Move
+            ExpectedProgress::BeforeTarget
         }
     }
 
-    /// Whether the preflight check applies: `--preflight` with the target of an upgrade. The full screen can remove the
-    /// target, or switch to a rollback.
-    pub(super) const fn asks_preflight(&self) -> bool {
+    /// Whether the preflight check applies: `--preflight` with the target of an upgrade. The interactive view (`-i`) can
+    /// remove the target, or switch to a rollback.
+    pub(super) const fn is_upgrade_preflight(&self) -> bool {
         self.preflight && self.question.target.is_some() && !self.question.rollback
     }
 
     /// Whether this risk fails the gate, unless a waiver covers it.
-    pub(super) fn fails_on(&self, risk: &Risk) -> bool {
-        self.fail_on_risk || self.asks_preflight() && risk.stops_preflight()
+    pub(super) fn gate_fails_on_risk(&self, risk: &Risk) -> bool {
+        self.fail_on_risk || self.is_upgrade_preflight() && risk.fails_preflight_check()
     }
 
-    /// The result of each waiver in a cluster where it matches nothing.
-    pub(crate) fn unmatched_waivers(&self) -> Vec<Accepted> {
+    /// The result that each waiver has in a cluster without any matching finding or risk: expired, unmatched, and so on.
+    pub(crate) fn waiver_results_without_any_match(&self) -> Vec<Accepted> {
         let waivers = &self.question.waivers;
         crate::risks::apply_waivers(
             &mut [],
-            &Acceptance::new(waivers, &[], &[]),
+            &Acceptance::apply_waivers_to_findings(waivers, &[], &[]),
             waivers.today,
             |_| false,
         )
     }
 
-    /// The flags that ask this question again, without the target, the assumptions and the connection.
-    pub(super) fn flags_to_repeat(&self, is_live: bool, finish_nodes: Option<bool>) -> RunFlags {
+    /// The flags that repeat this run in a generated command, except the target, `--assume` and the connection flags.
+    pub(super) fn flags_to_repeat_this_run(
+        &self,
+        is_live_cluster: bool,
+        finish_nodes_flag: Option<bool>,
+    ) -> RunFlags {
         let (plan, question, scope) = (&self.plan, &self.question, &self.scope);
         let policy = match self.policy {
             PolicyChoice::Auto | PolicyChoice::File(_) => None,
@@ -273,11 +290,11 @@ impl Options {
             PolicyChoice::Named(name) => Some(name),
         };
         let mut flags = RunFlags::default();
-        flags.add_switch(Flag::Rollback, question.rollback.then_some(true));
-        flags.add_switch(Flag::FinishNodes, finish_nodes);
-        flags.add_switch(Flag::Lockstep, plan.lockstep);
-        flags.add_switch(Flag::WholePools, plan.whole_pools);
-        flags.add_switch(Flag::KeepRollback, plan.keep_rollback.then_some(true));
+        flags.add_boolean_flag_if_given(Flag::Rollback, question.rollback.then_some(true));
+        flags.add_boolean_flag_if_given(Flag::FinishNodes, finish_nodes_flag);
+        flags.add_boolean_flag_if_given(Flag::Lockstep, plan.lockstep);
+        flags.add_boolean_flag_if_given(Flag::WholePools, plan.whole_pools);
+        flags.add_boolean_flag_if_given(Flag::KeepRollback, plan.keep_rollback.then_some(true));
         flags.add(
             Flag::NodeStep,
             plan.node_step_one.map(|one| if one { "one" } else { "max" }),
@@ -285,9 +302,9 @@ impl Options {
         flags.add(Flag::Policy, policy);
         flags.add(
             Flag::ServerVersion,
-            scope.server_version.as_ref().filter(|_| is_live),
+            scope.server_version.as_ref().filter(|_| is_live_cluster),
         );
-        flags.add_switch(Flag::AllowIncomplete, question.allow_incomplete.then_some(true));
+        flags.add_boolean_flag_if_given(Flag::AllowIncomplete, question.allow_incomplete.then_some(true));
         flags.append(&self.typed_flags);
         flags.add(Flag::Namespace, &scope.hosted);
         flags.add(Flag::PoolLabel, &scope.pool_label);
@@ -295,12 +312,12 @@ impl Options {
         flags
     }
 
-    fn keep_labels_of(&mut self, selector: &NodeSelector) {
+    fn keep_labels_needed_by(&mut self, selector: &NodeSelector) {
         self.scope.labels.extend(selector.label_keys().map(str::to_owned));
     }
 }
 
-/// Today's date in UTC. A run that follows a cluster calls this for each report, because waivers expire.
+/// Today's date in UTC. A run that watches a cluster calls this for each report, because waivers expire.
 pub(crate) fn today() -> Date {
     Timestamp::now().to_zoned_datetime(TimeZone::UTC).date()
 }

@@ -1,11 +1,11 @@
 //! The stage that makes the plan, the steps of a patch and the path.
 
-use super::mending::ResolvingSteps;
+use super::mending::ResolvingStepFinder;
 use crate::advice::Advice;
 use crate::inventory::Inventory;
 use crate::plan::facts::PlanFacts;
-use crate::plan::rest::Rest;
-use crate::plan::steps::{NoPlan, Plan, Planned};
+use crate::plan::rest::TargetProgress;
+use crate::plan::steps::{NoPlan, Plan, PlanOutcome};
 use crate::plan::{self, PlanOptions};
 use crate::policy::assessment::Assessment;
 use crate::policy::evidence::NoLegalPlan;
@@ -25,26 +25,27 @@ pub(super) struct Plans {
 }
 
 impl Plans {
-    /// Makes the plans and the path. Also returns the assessment, which gains a finding if the plan stops before the
-    /// target.
-    pub(super) fn of(
-        rest: Option<&Rest>,
+    /// Makes the upgrade plan, its steps for a patch, and the path through the minors to the target. Also returns the
+    /// assessment, which gains a finding if the plan stops before the target.
+    pub(super) fn plan_and_add_finding_if_plan_stops(
+        remaining_work: Option<&TargetProgress>,
         inventory: &Inventory,
         policy: &Policy,
         question: &Question,
         mut assessment: Assessment,
         flags: PlanOptions,
     ) -> (Self, Assessment) {
-        let planned = rest.and_then(|rest| plan::plan_if_needed(rest, inventory, policy, &assessment, flags));
+        let planned =
+            remaining_work.and_then(|rest| plan::plan_if_needed(rest, inventory, policy, &assessment, flags));
         let (plan, no_plan, facts) = match planned {
-            Some((Planned::Plan(plan), facts)) => (Some(*plan), None, facts),
-            Some((Planned::None(why), facts)) => (None, Some(why), facts),
+            Some((PlanOutcome::Plan(plan), facts)) => (Some(*plan), None, facts),
+            Some((PlanOutcome::None(why), facts)) => (None, Some(why), facts),
             None => (None, None, PlanFacts::default()),
         };
-        let mut patched =
-            rest.and_then(|rest| plan::patch::plan_with_patch_steps(plan.as_ref(), rest, inventory));
+        let mut patched = remaining_work
+            .and_then(|rest| plan::patch::plan_with_patch_release_steps(plan.as_ref(), rest, inventory));
         if let Some(patched) = patched.as_mut().filter(|_| plan.is_none()) {
-            let out = OutToday::of(&assessment.findings).nodes;
+            let out = OutToday::from_findings(&assessment.findings).nodes;
             patched.optional.retain(|node| out.binary_search(node).is_err());
         }
         let obstacle = plan.as_ref().and_then(|plan| plan.obstacle.as_ref());
@@ -57,11 +58,11 @@ impl Plans {
             };
             assessment = assessment.without_a_plan(stop, question);
         }
-        let mending = ResolvingSteps::new(plan.as_ref().map_or(&[], |it| &it.steps), inventory, policy);
+        let mending = ResolvingStepFinder::new(plan.as_ref().map_or(&[], |it| &it.steps), inventory, policy);
         let mending = assessment
             .findings
             .iter()
-            .map(|it| mending.steps_resolving(&it.evidence));
+            .map(|it| mending.step_numbers_resolving(&it.evidence));
         let plans = Self {
             mending: mending.collect(),
             plan,
@@ -74,14 +75,14 @@ impl Plans {
     }
 
     /// The plan with all steps, including those that install a patch.
-    pub(super) fn plan_with_patch(&self) -> Option<&Plan> {
+    pub(super) fn plan_including_patch_steps(&self) -> Option<&Plan> {
         self.patched.as_ref().or(self.plan.as_ref())
     }
 
     /// Adds to each step the commands of its advice, and whether it drains nodes.
-    pub(super) fn with_advice(mut self, advice: &Advice) -> Self {
+    pub(super) fn with_commands_from_advice(mut self, advice: &Advice) -> Self {
         for plan in self.plan.iter_mut().chain(&mut self.patched) {
-            advice.apply_to(plan);
+            advice.write_commands_into_plan(plan);
         }
         self
     }

@@ -5,25 +5,25 @@ use std::sync::Arc;
 use super::error::Error;
 use super::options::Options;
 use super::snapshot::Snapshot;
-use crate::collect::masking::Masker;
+use crate::collect::masking::SecretMasker;
 use crate::inventory::{self, Inventory, ReadOptions, assumption};
 use crate::report::{Excluded, ReadAt, Source};
 
-/// A cluster as it was read, without the nodes that `--exclude` names. The full screen checks it again for each new
-/// question.
+/// A cluster as it was read, with `--exclude` applied. The interactive view (`-i`) checks it again whenever the target or
+/// another option changes.
 #[derive(Clone)]
-pub(crate) struct ReadCluster {
+pub(crate) struct ClusterToJudge {
     pub(super) inventory: Inventory,
     pub(crate) source: Source,
     pub(super) excluded: Vec<Excluded>,
     pub(super) unmatched_excludes: Vec<String>,
-    pub(super) masker: Masker,
+    pub(super) masker: SecretMasker,
     pub(super) cluster_entry: Option<String>,
     pub(super) read_at: ReadAt,
 }
 
-impl ReadCluster {
-    pub(crate) fn of(snapshot: Snapshot, options: &Options) -> Result<Self, Error> {
+impl ClusterToJudge {
+    pub(crate) fn from_snapshot(snapshot: Snapshot, options: &Options) -> Result<Self, Error> {
         check_snapshot_covers_options(&snapshot, options)?;
         let pool_label = options.scope.pool_label.clone();
         let inventory = inventory::read(snapshot.observed, &ReadOptions { pool_label });
@@ -31,18 +31,18 @@ impl ReadCluster {
             cluster_entry: snapshot.cluster_entry,
             read_at: snapshot.read_at,
             masker: snapshot.masker,
-            ..Self::without_excluded(inventory, snapshot.source, options)?
+            ..Self::from_inventory_applying_excludes(inventory, snapshot.source, options)?
         })
     }
 
-    pub(super) fn without_excluded(
+    pub(super) fn from_inventory_applying_excludes(
         inventory: Inventory,
         source: Source,
         options: &Options,
     ) -> Result<Self, Error> {
         let (mut unmatched_excludes, mut controllers) = (Vec::new(), Vec::new());
         let extras = Arc::clone(&inventory.extras);
-        let result = assumption::exclude(inventory, &options.exclude, |selector| {
+        let result = assumption::exclude_nodes(inventory, &options.exclude, |selector| {
             if let Some(controller) = extras.controllers.iter().find(|it| it.is_named_by(selector)) {
                 controllers.push(Excluded {
                     selector: selector.to_string(),
@@ -56,14 +56,14 @@ impl ReadCluster {
             options.allow_reached
         });
         let (inventory, mut excluded) =
-            result.map_err(|error| Error::unmatched_selector("--exclude", &error))?;
+            result.map_err(|error| Error::for_unmatched_selector("--exclude", &error))?;
         excluded.extend(controllers);
         Ok(Self {
             inventory,
             source,
             excluded,
             unmatched_excludes,
-            masker: Masker::default(),
+            masker: SecretMasker::default(),
             cluster_entry: None,
             read_at: ReadAt::default(),
         })

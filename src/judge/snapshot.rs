@@ -6,18 +6,19 @@ use std::path::Path;
 use jiff::Timestamp;
 
 use super::error::Error;
-use super::options::{Options, Scope};
+use super::options::{Options, ReadScope};
 #[cfg(feature = "live")]
 use crate::collect::connect::{ConnectOptions, Console};
 use crate::collect::dump::{self, DumpError, DumpRequest, DumpSource, Input};
-use crate::collect::masking::Masker;
+use crate::collect::masking::SecretMasker;
 use crate::inventory::gap::GapReason;
 use crate::inventory::observed::{Listing, Observed};
 use crate::inventory::read_gap::Resource;
 use crate::render::sentences;
 use crate::report::{Mode, ReadAt, Source};
 
-/// A stream may unpack to this size whatever its compression ratio. Above it, the ratio is limited.
+/// A compressed dump from a stream may unpack to this many bytes whatever its compression ratio. Above this size, the
+/// ratio is limited.
 const UNPACKED_FREELY: u64 = 64 << 20;
 
 /// A cluster as it was read at one time: its nodes, its component pods and its versions. Clone it to ask several
@@ -26,12 +27,12 @@ const UNPACKED_FREELY: u64 = 64 << 20;
 pub struct Snapshot {
     pub(crate) observed: Observed,
     pub(crate) source: Source,
-    /// The credentials that were used. Where a server repeats them, they are masked.
-    pub(crate) masker: Masker,
+    /// Hides the credentials that were used to read the cluster, wherever a server's response repeats them.
+    pub(crate) masker: SecretMasker,
     /// The name of a live cluster in the kubeconfig.
     pub(super) cluster_entry: Option<String>,
     pub(super) read_at: ReadAt,
-    pub(super) scope: Scope,
+    pub(super) scope: ReadScope,
     pub(super) warnings: Vec<String>,
     /// Whether the cluster answered, but could not list its nodes.
     pub(super) nodes_out_of_reach: bool,
@@ -51,7 +52,7 @@ impl Snapshot {
 
     /// Reads a dump from a stream, as `-f -` does.
     pub fn from_reader(dump: impl Read, options: &Options) -> Result<Self, Error> {
-        Self::of_stream(Box::new(dump), &options.scope).map_err(|error| Error::from_error(&error))
+        Self::from_dump_stream(Box::new(dump), &options.scope).map_err(|error| Error::from_error(&error))
     }
 
     /// Warnings from reading the dump, such as a file that was skipped.
@@ -65,11 +66,11 @@ impl Snapshot {
         Self::new(observed, source, &options.scope)
     }
 
-    pub(super) fn new(observed: Observed, source: Source, scope: &Scope) -> Self {
+    pub(super) fn new(observed: Observed, source: Source, scope: &ReadScope) -> Self {
         Self {
             observed,
             source,
-            masker: Masker::default(),
+            masker: SecretMasker::default(),
             cluster_entry: None,
             read_at: ReadAt::default(),
             scope: scope.clone(),
@@ -78,14 +79,19 @@ impl Snapshot {
         }
     }
 
-    fn read_inputs(inputs: Vec<Input>, mode: Mode, scope: &Scope) -> Result<Self, Error> {
+    fn read_inputs(inputs: Vec<Input>, mode: Mode, scope: &ReadScope) -> Result<Self, Error> {
         let stdin = Box::new(std::io::stdin());
-        let read = dump::observe_from(&dump_request(inputs, scope), stdin, dump::FREE, scope.cap);
+        let read = dump::observe_from(
+            &dump_request(inputs, scope),
+            stdin,
+            dump::UNCHECKED_UNPACKED_BYTES,
+            scope.cap,
+        );
         let read = read.map_err(|error| Error::from_error(&error))?;
         Ok(Self::from_dump(read, mode, scope))
     }
 
-    pub(crate) fn of_stream(dump: Box<dyn Read + '_>, scope: &Scope) -> Result<Self, DumpError> {
+    pub(crate) fn from_dump_stream(dump: Box<dyn Read + '_>, scope: &ReadScope) -> Result<Self, DumpError> {
         let read = dump::observe_from(
             &dump_request(vec![Input::Stdin], scope),
             dump,
@@ -95,7 +101,7 @@ impl Snapshot {
         Ok(Self::from_dump(read, Mode::Files, scope))
     }
 
-    fn from_dump((mut observed, dump): (Observed, DumpSource), mode: Mode, scope: &Scope) -> Self {
+    fn from_dump((mut observed, dump): (Observed, DumpSource), mode: Mode, scope: &ReadScope) -> Self {
         observed.kubectl = scope.kubectl_version.clone().or(observed.kubectl);
         let is_example = mode == Mode::Example;
         let captured_at = dump.captured_at.filter(|_| !is_example);
@@ -132,7 +138,7 @@ impl Snapshot {
     }
 }
 
-fn dump_request(inputs: Vec<Input>, scope: &Scope) -> DumpRequest {
+fn dump_request(inputs: Vec<Input>, scope: &ReadScope) -> DumpRequest {
     DumpRequest {
         inputs,
         hosted: scope.hosted.clone(),
@@ -143,7 +149,7 @@ fn dump_request(inputs: Vec<Input>, scope: &Scope) -> DumpRequest {
 
 /// Where a cluster is read from.
 #[derive(Clone, Debug)]
-pub(crate) enum Origin {
+pub(crate) enum SnapshotOrigin {
     /// The cluster of the kubeconfig and the connection flags.
     #[cfg(feature = "live")]
     Live {
@@ -160,39 +166,42 @@ pub(crate) enum Origin {
 
 /// Which cluster to read, and which parts of it.
 #[derive(Clone, Debug)]
-pub(crate) struct Reading {
-    pub(crate) origin: Origin,
-    pub(crate) scope: Scope,
+pub(crate) struct SnapshotRequest {
+    pub(crate) origin: SnapshotOrigin,
+    pub(crate) scope: ReadScope,
 }
 
-impl Reading {
+impl SnapshotRequest {
     /// Reads the cluster once. A live read writes its warnings and progress to standard error.
-    pub(crate) fn read(&self) -> Result<Snapshot, Unread> {
-        let dump = |inputs, mode| Snapshot::read_inputs(inputs, mode, &self.scope).map_err(Unread::Failed);
+    pub(crate) fn read(&self) -> Result<Snapshot, SnapshotFailure> {
+        let dump =
+            |inputs, mode| Snapshot::read_inputs(inputs, mode, &self.scope).map_err(SnapshotFailure::Failed);
         match &self.origin {
             #[cfg(feature = "live")]
-            Origin::Live { connect, .. } => self.read_with(Console::stderr(connect.verbosity)),
+            SnapshotOrigin::Live { connect, .. } => {
+                self.read_with_console(Console::stderr(connect.verbosity))
+            }
             #[cfg(not(feature = "live"))]
-            Origin::Live => Err(Unread::Failed(
+            SnapshotOrigin::Live => Err(SnapshotFailure::Failed(
                 Error::new("this kubectl skew was built without the feature that reads a live cluster")
                     .hint("give it a dump by -f, or try 'kubectl skew demo'"),
             )),
-            Origin::Files(inputs) => dump(inputs.clone(), Mode::Files),
-            Origin::Example(input) => dump(vec![input.clone()], Mode::Example),
+            SnapshotOrigin::Files(inputs) => dump(inputs.clone(), Mode::Files),
+            SnapshotOrigin::Example(input) => dump(vec![input.clone()], Mode::Example),
         }
     }
 }
 
-/// Why there is no snapshot.
-pub(crate) enum Unread {
-    /// The cluster cannot be reached. `--best-effort` accepts only this.
+/// Why the cluster could not be read.
+pub(crate) enum SnapshotFailure {
+    /// The cluster cannot be reached. This is the only failure that `--best-effort` tolerates.
     Unreachable(Error),
     /// Ctrl-C was pressed.
     Interrupted,
     Failed(Error),
 }
 
-impl Unread {
+impl SnapshotFailure {
     pub(crate) fn into_error(self) -> Error {
         match self {
             Self::Unreachable(error) | Self::Failed(error) => error,

@@ -8,64 +8,77 @@ use super::options::PlanOptions;
 use super::steps::{Plan, Step, StepKind};
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Inventory, Node};
-pub(crate) use crate::platforms::Loss;
-use crate::platforms::{Carried, Follows, Keeps, Spec};
+pub(crate) use crate::platforms::LostWhenLagging;
+use crate::platforms::{AutomaticUpgrades, FollowsControlPlane, KeptByUpgrade, PlatformSpec};
 
 /// Facts about a plan that are shown besides its steps. The default is right for a rollback, and where there is no plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PlanFacts {
-    /// Whether all nodes are upgraded after every hop.
+    /// Whether all nodes are upgraded after every control plane upgrade.
     pub(crate) lockstep: bool,
-    pub(crate) followers: Option<Followers>,
-    pub(crate) outrun: Option<Outrun>,
-    /// The nodes with which the platform's default plan begins, although the policy needs no upgrade of them; sorted.
+    pub(crate) followers: Option<PlatformUpgradedNodes>,
+    pub(crate) outrun: Option<NodesLeftTooFarBehind>,
+    /// The nodes that the platform's default plan upgrades before the control plane, although the skew policy would let
+    /// them stay as they are; sorted.
     pub(crate) may_stay: Vec<String>,
 }
 
 impl PlanFacts {
-    /// The nodes that the plan leaves too far behind for their platform, unless the only effect is a skipped minor, from
-    /// which no harm is known. The runbook shows all of [`Self::outrun`].
-    pub(crate) fn nodes_harmed_by_lag(&self) -> Option<&Outrun> {
-        self.outrun.as_ref().filter(|it| it.loses != Loss::SingleMinors)
+    /// The nodes that the plan leaves further behind the control plane than their platform supports. `None` also if they
+    /// would only skip a minor, from which no harm is known; the runbook shows those too, from [`Self::outrun`].
+    pub(crate) fn nodes_lagging_beyond_platform_limit(&self) -> Option<&NodesLeftTooFarBehind> {
+        self.outrun
+            .as_ref()
+            .filter(|it| it.loses != LostWhenLagging::SingleMinors)
     }
 }
 
-/// The nodes that `plan` upgrades before its first hop, and the plan with the `fewest` rolls never does.
-pub(super) fn nodes_upgraded_without_need(plan: &Plan, fewest: impl FnOnce() -> Option<Plan>) -> Vec<String> {
+/// The nodes that `plan` upgrades before its first control plane upgrade, although the plan with the fewest node upgrades
+/// never upgrades them.
+pub(super) fn nodes_upgraded_without_need(
+    plan: &Plan,
+    plan_with_fewest_upgrades: impl FnOnce() -> Option<Plan>,
+) -> Vec<String> {
     let first_hop = plan.steps.iter().position(|step| step.kind.moves_apiservers());
-    let mut early: BTreeSet<&String> = rolled_nodes(&plan.steps[..first_hop.unwrap_or(0)]).collect();
-    let fewest = (!early.is_empty()).then(fewest).flatten();
+    let mut early: BTreeSet<&String> = upgraded_node_names(&plan.steps[..first_hop.unwrap_or(0)]).collect();
+    let fewest = (!early.is_empty()).then(plan_with_fewest_upgrades).flatten();
     let Some(fewest) = fewest.filter(|it| it.obstacle.is_none()) else {
         return Vec::new();
     };
-    for node in rolled_nodes(&fewest.steps) {
+    for node in upgraded_node_names(&fewest.steps) {
         early.remove(node);
     }
     early.into_iter().cloned().collect()
 }
 
-fn rolled_nodes(steps: &[Step]) -> impl Iterator<Item = &String> {
+fn upgraded_node_names(steps: &[Step]) -> impl Iterator<Item = &String> {
     let rolls = steps.iter().filter(|step| step.kind == StepKind::Kubelets);
     rolls.flat_map(|step| &step.nodes)
 }
 
-/// The nodes that the platform upgrades by itself in the hops. These upgrades are not rolls.
+/// The nodes that the platform upgrades by itself in each control plane upgrade. The plan does not count these as node
+/// upgrades.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Followers {
-    /// The title of the platform, if it is known.
+pub(crate) struct PlatformUpgradedNodes {
+    /// The display name of the platform that upgrades these nodes, if it is known.
     pub(crate) platform: Option<&'static str>,
-    /// Which names (of the node, of its pool) outlast the upgrade on all of these nodes.
-    pub(crate) keeps: Keeps,
+    /// What stays the same when the platform upgrades these nodes: the machine, its name, only its pool, or nothing. If
+    /// that differs between the nodes, it is what holds for all of them.
+    pub(crate) keeps: KeptByUpgrade,
     /// The names of the nodes, sorted.
     pub(crate) nodes: Vec<String>,
 }
 
-impl Followers {
-    pub(super) fn of(inventory: &Inventory, plan: &Plan) -> Option<Self> {
-        let (platform, carried) = (Spec::of(inventory), Carried::of(inventory));
+impl PlatformUpgradedNodes {
+    pub(super) fn find_in_plan(inventory: &Inventory, plan: &Plan) -> Option<Self> {
+        let (platform, carried) = (
+            PlatformSpec::that_upgrades_control_plane(inventory),
+            AutomaticUpgrades::of(inventory),
+        );
         let hops = plan.steps.iter().filter(|step| step.kind == StepKind::Hop);
         let moved: HashSet<&String> = hops.flat_map(|step| &step.nodes).collect();
-        let follows = |node: &&Node| moved.contains(&node.name) && carried.moves_node(node);
+        let follows =
+            |node: &&Node| moved.contains(&node.name) && carried.upgrades_node_with_control_plane(node);
         let followers = || inventory.nodes.iter().filter(follows);
         let mut nodes: Vec<String> = followers().map(|node| node.name.clone()).collect();
         nodes.sort_unstable();
@@ -79,24 +92,29 @@ impl Followers {
 
 /// Nodes that the plan leaves further behind than their platform can handle, and that `--lockstep` would not.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Outrun {
-    pub(crate) loses: Loss,
+pub(crate) struct NodesLeftTooFarBehind {
+    pub(crate) loses: LostWhenLagging,
     /// The names of the nodes, sorted.
     pub(crate) nodes: Vec<String>,
 }
 
-impl Outrun {
-    /// The nodes that `plan` leaves too far behind for their platform. `today` is the minor of the control plane at which
-    /// lockstep would first move them.
-    pub(super) fn of(inventory: &Inventory, plan: &Plan, today: Minor, flags: &PlanOptions) -> Option<Self> {
-        let platform = Spec::platform_for_advice(inventory);
+impl NodesLeftTooFarBehind {
+    /// The nodes that `plan` leaves further behind than their platform supports; `None` if there are none.
+    /// `first_lockstep_node_target` is the control plane minor at which `--lockstep` would first upgrade them.
+    pub(super) fn find_in_plan(
+        inventory: &Inventory,
+        plan: &Plan,
+        first_lockstep_node_target: Minor,
+        flags: &PlanOptions,
+    ) -> Option<Self> {
+        let platform = PlatformSpec::for_runbook(inventory);
         let loses = platform.habits.lagging_workers?;
         // talosctl upgrades all kubelets or none.
-        let stops_talosctl = |node: &Node| node.excluded || platform.is_foreign(node);
+        let stops_talosctl = |node: &Node| node.excluded || platform.cannot_upgrade_os_of(node);
         let is_worth_saying = match loses {
-            Loss::InPlaceUpgrade | Loss::Scaling => true,
-            Loss::Talosctl => !flags.keep_rollback && !inventory.nodes.iter().any(stops_talosctl),
-            Loss::SingleMinors => {
+            LostWhenLagging::InPlaceUpgrade | LostWhenLagging::Scaling => true,
+            LostWhenLagging::Talosctl => !flags.keep_rollback && !inventory.nodes.iter().any(stops_talosctl),
+            LostWhenLagging::SingleMinors => {
                 !flags.keep_rollback && flags.finish_nodes != Some(false) && flags.node_step_one != Some(true)
             }
         };
@@ -104,9 +122,11 @@ impl Outrun {
             return None;
         }
         let can_lose = |node: &Node| match loses {
-            Loss::InPlaceUpgrade | Loss::Scaling => !node.has_apiserver,
-            Loss::SingleMinors if node.is_server() => false,
-            Loss::SingleMinors | Loss::Talosctl => node.upgraders.own.follows == Follows::Never,
+            LostWhenLagging::InPlaceUpgrade | LostWhenLagging::Scaling => !node.has_apiserver,
+            LostWhenLagging::SingleMinors if node.is_control_plane_or_etcd_host() => false,
+            LostWhenLagging::SingleMinors | LostWhenLagging::Talosctl => {
+                node.upgraders.own.follows == FollowsControlPlane::Never
+            }
         };
         let concerned = inventory
             .nodes
@@ -115,7 +135,7 @@ impl Outrun {
         let concerned = concerned.filter_map(|node| {
             let kubelet = node.kubelet.version.as_ref().map(Version::minor)?;
             // A node that is already two minors behind is not listed, because no order of steps would help it.
-            let is_lost = loses != Loss::Scaling && kubelet.next() < today;
+            let is_lost = loses != LostWhenLagging::Scaling && kubelet.next() < first_lockstep_node_target;
             (!is_lost).then_some((node.name.as_str(), kubelet))
         });
         let mut kubelets: HashMap<&str, Minor> = concerned.collect();
@@ -139,7 +159,7 @@ impl Outrun {
                 control_plane = Some(step.to);
             }
         }
-        if let Some(end) = control_plane.filter(|_| loses == Loss::Scaling) {
+        if let Some(end) = control_plane.filter(|_| loses == LostWhenLagging::Scaling) {
             take_below(&mut kubelets, end);
         }
         nodes.sort_unstable();

@@ -3,24 +3,25 @@
 //! From 1.31 to 1.33, with one node at 1.30: that node goes to 1.31, then come the hop to 1.32, all nodes and
 //! kube-proxies to 1.32, the hop to 1.33, and all of them to 1.33.
 
-use super::problem::group_version::GroupVersion;
+use super::problem::group_version::NodeGroupVersion;
 use super::problem::groups::{DaemonSet, NodeGroup, PlannedVersion, Subproblem};
-use super::search::model::{Model, Move, Moves};
-use super::search::solver::DeadEnd;
-use super::search::task::{Solution, Task};
+use super::search::model::{NodeOrProxyUpgrade, UpgradeModel, UpgradesPerSlot};
+use super::search::solver::BlockingSubproblem;
+use super::search::task::{PlanningTask, Solution};
 use super::steps::StepKind;
 
-/// The moves to the target, or to the first hop that would break a rule although everything has moved.
-pub(super) fn solve(task: &Task<'_>) -> Solution {
-    let model = task.model(task.hops.slots.len() - 1);
+/// The node upgrades and kube-proxy updates of `--lockstep`. They lead to the target, or up to the first control plane
+/// upgrade that would break a skew rule although everything else is as new as it can be.
+pub(super) fn solve_in_lockstep(task: &PlanningTask<'_>) -> Solution {
+    let model = task.model_ending_at(task.hops.slots.len() - 1);
     let subproblems = task.problem.subproblems.iter();
     let moves_of = |subproblem| {
-        schedule_subproblem(&model, subproblem)
+        lockstep_states_of_subproblem(&model, subproblem)
             .into_iter()
             .map(|slot| slot.moves)
             .collect()
     };
-    let mut moves: Vec<Moves> = subproblems.map(moves_of).collect();
+    let mut moves: Vec<UpgradesPerSlot> = subproblems.map(moves_of).collect();
     let shortest = (0..moves.len()).min_by_key(|&subproblem| moves[subproblem].len());
     let stuck = shortest.filter(|&subproblem| moves[subproblem].len() <= model.last);
     let last = stuck.map_or(model.last, |subproblem| moves[subproblem].len() - 1);
@@ -32,19 +33,20 @@ pub(super) fn solve(task: &Task<'_>) -> Solution {
         moves,
         is_proved: true,
         lower_bound: 0,
-        dead_end: stuck.map(|subproblem| DeadEnd {
+        dead_end: stuck.map(|subproblem| BlockingSubproblem {
             subproblem,
             is_certain: true,
         }),
     }
 }
 
-/// The numbers of windows and of node rolls that lockstep needs to the target; `None` if the target is not reached.
-pub(super) fn count_windows_and_node_rolls(task: &Task<'_>) -> Option<(usize, usize)> {
-    let model = task.model(task.hops.slots.len() - 1);
+/// The numbers of maintenance windows and of node upgrades that `--lockstep` needs to reach the target; `None` if it does
+/// not reach it.
+pub(super) fn count_windows_and_node_upgrades(task: &PlanningTask<'_>) -> Option<(usize, usize)> {
+    let model = task.model_ending_at(task.hops.slots.len() - 1);
     let mut rolls = vec![0; model.last + 1];
     for subproblem in &task.problem.subproblems {
-        let slots = schedule_subproblem(&model, subproblem);
+        let slots = lockstep_states_of_subproblem(&model, subproblem);
         if slots.len() < rolls.len() {
             return None;
         }
@@ -56,10 +58,14 @@ pub(super) fn count_windows_and_node_rolls(task: &Task<'_>) -> Option<(usize, us
     Some((windows, usize::try_from(rolls.iter().sum::<u64>()).ok()?))
 }
 
-/// The slots that the subproblem reaches, each with its moves.
-fn schedule_subproblem<'a>(model: &'a Model<'a>, subproblem: &'a Subproblem) -> Vec<Slot<'a>> {
+/// Runs `--lockstep` for one independent part of the cluster. Returns what is upgraded in each period before, between or
+/// after control plane upgrades, as far as that part can get.
+fn lockstep_states_of_subproblem<'a>(
+    model: &'a UpgradeModel<'a>,
+    subproblem: &'a Subproblem,
+) -> Vec<LockstepState<'a>> {
     let mut slots = Vec::new();
-    let mut next = Some(Slot {
+    let mut next = Some(LockstepState {
         model,
         subproblem,
         number: 0,
@@ -67,128 +73,151 @@ fn schedule_subproblem<'a>(model: &'a Model<'a>, subproblem: &'a Subproblem) -> 
         daemon_sets: subproblem
             .daemon_sets
             .iter()
-            .map(DaemonSet::version_today)
+            .map(DaemonSet::common_pod_minor_today)
             .collect(),
         moves: Vec::new(),
         node_rolls: 0,
     });
     while let Some(start) = next {
-        let slot = start.with_all_moves();
-        next = slot.next_slot();
+        let slot = start.upgraded_until_next_control_plane_step();
+        next = slot.after_control_plane_upgrade();
         slots.push(slot);
     }
     slots
 }
 
-/// A subproblem in one slot, with the moves made so far.
+/// The versions of one independent part of the cluster in one period between control plane upgrades, with the node
+/// upgrades and kube-proxy updates made in that period so far.
 #[derive(Clone)]
-struct Slot<'a> {
-    model: &'a Model<'a>,
+struct LockstepState<'a> {
+    model: &'a UpgradeModel<'a>,
     subproblem: &'a Subproblem,
     number: usize,
-    groups: Vec<GroupVersion>,
+    groups: Vec<NodeGroupVersion>,
     daemon_sets: Vec<PlannedVersion>,
-    moves: Vec<Move>,
+    moves: Vec<NodeOrProxyUpgrade>,
     node_rolls: u64,
 }
 
-/// How far a move must go.
+/// Whether a node upgrade or kube-proxy update must reach the highest minor on offer, or may stop below it.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Reach {
-    /// The move goes as far as the apiservers and `--node-step` allow.
+enum UpgradeExtent {
+    /// The upgrade goes to the highest minor that the kube-apiservers and `--node-step` allow, or is not made.
     Full,
-    /// The move goes only as far as the limit between kubelet and kube-proxy allows. Under a limit of 3, kubelet 1.27
-    /// beside kube-proxy 1.27 stops at 1.30.
+    /// The upgrade goes only as far as the skew limit between kubelet and kube-proxy allows. Under a limit of 3, kubelet
+    /// 1.27 beside kube-proxy 1.27 stops at 1.30.
     Partial,
 }
 
-impl Slot<'_> {
-    /// Makes all moves of this slot. A DaemonSet that the next hop updates is left to that hop, unless this would delay
-    /// something else.
-    fn with_all_moves(self) -> Self {
-        if self.model.finishes_running_upgrade_first(self.number) {
+impl LockstepState<'_> {
+    /// Makes all node upgrades and kube-proxy updates that come before the next control plane upgrade. A DaemonSet that
+    /// the platform updates with the control plane is left to it, unless this would delay something else.
+    fn upgraded_until_next_control_plane_step(self) -> Self {
+        if self.model.must_finish_apiserver_upgrade_first(self.number) {
             let mut least = self.clone();
-            while least.try_rolling_each_node_group(Reach::Full, Self::group_blocks_hop)
-                || least.try_rolling_each_node_group(Reach::Partial, Self::group_blocks_hop)
-            {}
-            if least.next_slot().is_some() {
+            while least.upgrade_groups_and_tell_if_any_changed(
+                UpgradeExtent::Full,
+                Self::group_blocks_control_plane_upgrade,
+            ) || least.upgrade_groups_and_tell_if_any_changed(
+                UpgradeExtent::Partial,
+                Self::group_blocks_control_plane_upgrade,
+            ) {}
+            if least.after_control_plane_upgrade().is_some() {
                 return least;
             }
         }
-        let everything = self.clone().moved_as_high_as_possible(|_| true);
-        let hop = self.model.hop(self.number);
+        let everything = self.clone().with_nodes_and_proxies_fully_upgraded(|_| true);
+        let hop = self.model.control_plane_upgrade_after(self.number);
         if hop.is_none_or(|hop| hop.kind != StepKind::Hop) {
             return everything;
         }
-        let without = self.moved_as_high_as_possible(|daemon_set| !daemon_set.follows);
+        let without = self.with_nodes_and_proxies_fully_upgraded(|daemon_set| !daemon_set.follows);
         let is_as_good = without.groups == everything.groups
             && without.count_broken_rules() <= everything.count_broken_rules();
-        if is_as_good && without.next_slot().is_some() {
+        if is_as_good && without.after_control_plane_upgrade().is_some() {
             without
         } else {
             everything
         }
     }
 
-    /// Rolls nodes and updates DaemonSets until no legal move is left. Nodes come before DaemonSets, but a partial roll
-    /// is the last resort: it drains twice.
-    fn moved_as_high_as_possible(mut self, may_update: fn(&DaemonSet) -> bool) -> Self {
-        while self.try_rolling_each_node_group(Reach::Full, |_, _| true)
-            || self.try_updating_each_daemon_set(Reach::Full, may_update)
-            || self.try_updating_each_daemon_set(Reach::Partial, may_update)
-            || self.try_rolling_each_node_group(Reach::Partial, |_, _| true)
+    /// Upgrades nodes and updates DaemonSets until the skew policy allows no more. Nodes come before DaemonSets, but
+    /// taking a node only part of the way is the last resort: it is then drained twice.
+    fn with_nodes_and_proxies_fully_upgraded(mut self, may_update: fn(&DaemonSet) -> bool) -> Self {
+        while self.upgrade_groups_and_tell_if_any_changed(UpgradeExtent::Full, |_, _| true)
+            || self.update_proxies_and_tell_if_any_changed(UpgradeExtent::Full, may_update)
+            || self.update_proxies_and_tell_if_any_changed(UpgradeExtent::Partial, may_update)
+            || self.upgrade_groups_and_tell_if_any_changed(UpgradeExtent::Partial, |_, _| true)
         {}
         self
     }
 
-    /// Rolls each group once where that is legal; returns whether any has moved.
-    fn try_rolling_each_node_group(&mut self, reach: Reach, may_roll: fn(&Self, usize) -> bool) -> bool {
+    /// Upgrades each node group once, if `may_upgrade_group` accepts its index and no new skew rule is broken. Returns
+    /// whether any was upgraded.
+    fn upgrade_groups_and_tell_if_any_changed(
+        &mut self,
+        extent: UpgradeExtent,
+        may_upgrade_group: fn(&Self, usize) -> bool,
+    ) -> bool {
         let before = self.moves.len();
         for (index, group) in self.subproblem.groups.iter().enumerate() {
-            if !may_roll(self, index) {
+            if !may_upgrade_group(self, index) {
                 continue;
             }
             let version = self.groups[index];
             let rolls = self
                 .model
-                .roll_targets_with_node_counts(group, version, self.number);
-            let roll = reach.highest_legal_move(rolls, |(to, _)| {
-                let (from, to) = (version, version.rolled_to(to));
+                .upgrade_targets_with_node_counts(group, version, self.number);
+            let roll = extent.highest_legal_upgrade(rolls, |(to, _)| {
+                let (from, to) = (version, version.upgraded_to(to));
                 let daemon_sets = &self.daemon_sets[..];
-                self.model
-                    .is_change_legal(group, self.number, (from, daemon_sets), (to, daemon_sets))
+                self.model.change_breaks_no_new_rule(
+                    group,
+                    self.number,
+                    (from, daemon_sets),
+                    (to, daemon_sets),
+                )
             });
             if let Some((to, nodes)) = roll {
                 self.node_rolls += nodes;
-                self.groups[index] = version.rolled_to(to);
-                self.moves.push(Move::Roll { group: index, to });
+                self.groups[index] = version.upgraded_to(to);
+                self.moves.push(NodeOrProxyUpgrade::Roll { group: index, to });
             }
         }
         self.moves.len() > before
     }
 
-    /// Updates each DaemonSet once where that is legal; returns whether any has moved.
-    fn try_updating_each_daemon_set(&mut self, reach: Reach, may_update: fn(&DaemonSet) -> bool) -> bool {
+    /// Updates each kube-proxy DaemonSet once, if `may_update` accepts it and no new skew rule is broken. Returns whether
+    /// any was updated.
+    fn update_proxies_and_tell_if_any_changed(
+        &mut self,
+        extent: UpgradeExtent,
+        may_update: fn(&DaemonSet) -> bool,
+    ) -> bool {
         let before = self.moves.len();
         let daemon_sets = self.subproblem.daemon_sets.iter().enumerate();
         for (index, daemon_set) in daemon_sets.filter(|(_, daemon_set)| may_update(daemon_set)) {
             let minors = self
                 .model
                 .possible_update_minors(daemon_set, self.daemon_sets[index], self.number);
-            let to = reach.highest_legal_move(minors, |to| {
+            let to = extent.highest_legal_upgrade(minors, |to| {
                 let mut after = self.daemon_sets.clone();
                 after[index] = Some(to);
                 let mut hosts = self
                     .groups_with_versions()
                     .filter(|(group, _)| group.daemon_sets.contains(&index));
                 hosts.all(|(group, at)| {
-                    self.model
-                        .is_change_legal(group, self.number, (at, &self.daemon_sets), (at, &after))
+                    self.model.change_breaks_no_new_rule(
+                        group,
+                        self.number,
+                        (at, &self.daemon_sets),
+                        (at, &after),
+                    )
                 })
             });
             if let Some(to) = to {
                 self.daemon_sets[index] = Some(to);
-                self.moves.push(Move::Update {
+                self.moves.push(NodeOrProxyUpgrade::Update {
                     daemon_set: index,
                     to,
                 });
@@ -197,11 +226,11 @@ impl Slot<'_> {
         self.moves.len() > before
     }
 
-    fn groups_with_versions(&self) -> impl Iterator<Item = (&NodeGroup, GroupVersion)> {
+    fn groups_with_versions(&self) -> impl Iterator<Item = (&NodeGroup, NodeGroupVersion)> {
         self.subproblem.groups.iter().zip(self.groups.iter().copied())
     }
 
-    /// The number of rules that the node classes break in the current state.
+    /// The number of skew rules that the nodes break in the current state. Identical nodes count once.
     fn count_broken_rules(&self) -> u64 {
         let classes = self
             .groups_with_versions()
@@ -215,32 +244,41 @@ impl Slot<'_> {
             .sum()
     }
 
-    /// The versions of the DaemonSets after the next hop; `None` in the last slot.
-    fn daemon_set_versions_after_hop(&self) -> Option<Vec<PlannedVersion>> {
-        let hop = self.model.hop(self.number)?;
+    /// The versions of the DaemonSets after the next control plane upgrade; `None` if there is no further one.
+    fn proxy_versions_after_apiserver_upgrade(&self) -> Option<Vec<PlannedVersion>> {
+        let hop = self.model.control_plane_upgrade_after(self.number)?;
         let daemon_sets = self.subproblem.daemon_sets.iter().zip(&self.daemon_sets);
-        let after = daemon_sets
-            .map(|(daemon_set, version)| Model::daemon_set_version_after_hop(daemon_set, *version, hop));
+        let after = daemon_sets.map(|(daemon_set, version)| {
+            UpgradeModel::proxy_version_after_apiserver_upgrade(daemon_set, *version, hop)
+        });
         Some(after.collect())
     }
 
-    /// Whether the hop would break a rule for the group with this index.
-    fn group_blocks_hop(&self, group: usize) -> bool {
-        let (own, at) = (&self.subproblem.groups[group], self.groups[group]);
-        self.daemon_set_versions_after_hop().is_some_and(|after| {
-            let moved = self
-                .model
-                .version_after_hop(own, at, (&self.daemon_sets, &after), self.number);
-            moved.is_none()
-        })
+    /// Whether the next control plane upgrade would make the node group with this index break a skew rule.
+    fn group_blocks_control_plane_upgrade(&self, group_index: usize) -> bool {
+        let (own, at) = (&self.subproblem.groups[group_index], self.groups[group_index]);
+        self.proxy_versions_after_apiserver_upgrade()
+            .is_some_and(|after| {
+                let moved = self.model.legal_version_after_apiserver_upgrade(
+                    own,
+                    at,
+                    (&self.daemon_sets, &after),
+                    self.number,
+                );
+                moved.is_none()
+            })
     }
 
-    /// The next slot; `None` at the target, and if the hop would break a rule.
-    fn next_slot(&self) -> Option<Self> {
-        let daemon_sets = self.daemon_set_versions_after_hop()?;
+    /// The state after the next control plane upgrade; `None` at the target, and if that upgrade would break a skew rule.
+    fn after_control_plane_upgrade(&self) -> Option<Self> {
+        let daemon_sets = self.proxy_versions_after_apiserver_upgrade()?;
         let groups = self.groups_with_versions().map(|(group, at)| {
-            self.model
-                .version_after_hop(group, at, (&self.daemon_sets, &daemon_sets), self.number)
+            self.model.legal_version_after_apiserver_upgrade(
+                group,
+                at,
+                (&self.daemon_sets, &daemon_sets),
+                self.number,
+            )
         });
         Some(Self {
             number: self.number + 1,
@@ -253,16 +291,16 @@ impl Slot<'_> {
     }
 }
 
-impl Reach {
-    /// The highest legal move among the ascending `moves`. With `Full`, only the last move is considered.
-    fn highest_legal_move<T: Copy>(
+impl UpgradeExtent {
+    /// The highest of `ascending_upgrades` that `is_legal` accepts. With `Full`, only the last one is considered.
+    fn highest_legal_upgrade<T: Copy>(
         self,
-        moves: impl Iterator<Item = T>,
+        ascending_upgrades: impl Iterator<Item = T>,
         is_legal: impl Fn(T) -> bool,
     ) -> Option<T> {
         match self {
-            Self::Full => moves.last().filter(|&to| is_legal(to)),
-            Self::Partial => moves.filter(|&to| is_legal(to)).last(),
+            Self::Full => ascending_upgrades.last().filter(|&to| is_legal(to)),
+            Self::Partial => ascending_upgrades.filter(|&to| is_legal(to)).last(),
         }
     }
 }

@@ -6,23 +6,26 @@ use foldhash::HashMap;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node};
-use crate::platforms::{Group, Owner};
+use crate::platforms::{MachineOwner, UpgradeGroup};
 
 /// The newest kubelet of each pool that is set to one version for all its nodes. Excluded nodes count, because a provider
 /// does not know of `--exclude`.
-pub(super) struct NewestInGroup<'a> {
+pub(super) struct NewestKubeletByPool<'a> {
     by_owner: bool,
     minors: HashMap<&'a str, Minor>,
 }
 
-impl<'a> NewestInGroup<'a> {
-    pub(super) fn of(inventory: &'a Inventory, by_owner: bool) -> Self {
+impl<'a> NewestKubeletByPool<'a> {
+    pub(super) fn of(inventory: &'a Inventory, treats_machine_owner_as_pool: bool) -> Self {
         let mut groups = Self {
-            by_owner,
+            by_owner: treats_machine_owner_as_pool,
             minors: HashMap::default(),
         };
         for node in inventory.nodes.iter().filter(|node| node.virtual_node.is_none()) {
-            if let Some((group, kubelet)) = groups.one_version_pool_name(node).zip(node.kubelet_minor()) {
+            if let Some((group, kubelet)) = groups
+                .pool_name_if_set_to_one_version(node)
+                .zip(node.kubelet_minor())
+            {
                 let newest = groups.minors.entry(group).or_insert(kubelet);
                 *newest = kubelet.max(*newest);
             }
@@ -32,13 +35,15 @@ impl<'a> NewestInGroup<'a> {
 
     /// The newest kubelet in the pool of `node`; `None` unless that pool is set to one version for all its nodes.
     pub(super) fn newest_in_pool_of(&self, node: &'a Node) -> Option<Minor> {
-        self.minors.get(self.one_version_pool_name(node)?).copied()
+        self.minors
+            .get(self.pool_name_if_set_to_one_version(node)?)
+            .copied()
     }
 
     /// The name of the node's pool, if that is set to one version for all its nodes. The label of a node group counts
     /// also where another tool, such as Cluster API, upgrades the cluster.
-    fn one_version_pool_name(&self, node: &'a Node) -> Option<&'a str> {
-        static UNKNOWN: Owner = Owner {
+    fn pool_name_if_set_to_one_version(&self, node: &'a Node) -> Option<&'a str> {
+        static UNKNOWN: MachineOwner = MachineOwner {
             kind: None,
             name: None,
         };
@@ -48,7 +53,7 @@ impl<'a> NewestInGroup<'a> {
         } else {
             &UNKNOWN
         };
-        if let Group::Role(keys) = upgrader.group {
+        if let UpgradeGroup::Role(keys) = upgrader.group {
             return keys.first().copied();
         }
         let has_one_version = upgrader.has_one_image || node.pool_source == Some(PoolSource::NodeGroup);

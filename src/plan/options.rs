@@ -2,79 +2,82 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use super::rest::Rest;
+use super::rest::TargetProgress;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::{Inventory, Node};
-use crate::platforms::{self, Habits, KubeProxy, Lockstep, Loss, Spec};
+use crate::platforms::{self, KubeProxyUpdate, Lockstep, LostWhenLagging, PlatformSpec, UpgradeBehaviour};
 
 /// The options from the command line; `None` means the default of the platform.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PlanOptions {
-    /// Whether a node moves only one minor in each roll.
+    /// Whether each node upgrade advances a node by only one minor (`--node-step one`).
     pub node_step_one: Option<bool>,
     /// Whether every node and kube-proxy is upgraded to the target.
     pub finish_nodes: Option<bool>,
-    /// Whether each pool is rolled as a whole.
+    /// Whether all nodes of a pool are upgraded in the same step.
     pub whole_pools: Option<bool>,
-    /// Whether a node is rolled only right before a hop that would leave it too far behind, so that a rollback needs few
-    /// rolls.
+    /// Whether a node is upgraded only right before a control plane upgrade that would leave it too far behind, so that
+    /// few nodes have to go back in a rollback.
     pub keep_rollback: bool,
-    /// The nodes that the rollout upgrades to the target; `None` without a rollout.
+    /// The nodes that `--rollout` names, which must be upgraded to the target; `None` without that flag.
     pub rollout: Option<Vec<String>>,
-    /// Whether all nodes and kube-proxies are upgraded after every hop. This implies `finish_nodes`.
+    /// Whether all nodes and kube-proxies are upgraded after every control plane upgrade. This implies `finish_nodes`.
     pub lockstep: Option<bool>,
-    /// Whether the question is `--verify`, which switches `Lockstep::ByDefault` off.
+    /// Whether `--verify` was given. A platform that by default upgrades all nodes after every control plane upgrade
+    /// (`Lockstep::ByDefault`) then loses that default.
     pub verifies: bool,
-    pub unfinished: Unfinished,
+    pub unfinished: UnfinishedPlatformUpgrade,
 }
 
-/// The nodes and kube-proxies that the platform upgrades in its control plane step, and that have not reached the goal
-/// yet. The plan must take them there.
+/// The nodes and kube-proxies that the platform upgrades with its control plane, and that do not run the requested
+/// version yet. The plan must take them there.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Unfinished {
+pub struct UnfinishedPlatformUpgrade {
     pub(super) nodes: BTreeSet<String>,
     pub(super) has_kube_proxy: bool,
 }
 
-/// The options with the defaults filled in.
+/// The planning options from the command line, with the defaults of the cluster's platform filled in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of its own")]
-pub(super) struct Settings {
-    /// Whether a node moves only one minor in each roll.
+pub(super) struct PlanSettings {
+    /// Whether each node upgrade advances a node by only one minor.
     pub(super) node_step_one: bool,
     /// Whether every node and kube-proxy ends at the target.
     pub(super) finish_nodes: bool,
-    /// Which pools are rolled as a whole.
+    /// Which node pools must have all their nodes upgraded in the same step.
     pub(super) whole_pools: WholePools,
-    /// Whether nodes are rolled only right before the hop that requires it.
+    /// Whether nodes are upgraded only right before the control plane upgrade that requires it, which keeps a rollback
+    /// cheap.
     pub(super) keep_rollback: bool,
-    /// Whether all nodes and kube-proxies are upgraded after every hop.
+    /// Whether all nodes and kube-proxies are upgraded after every control plane upgrade.
     pub(super) lockstep: bool,
     /// Whether a single command of the platform sets the version of the whole cluster.
     pub(super) sets_one_version: bool,
-    /// Whether lockstep is the platform's own procedure.
+    /// Whether the platform's own procedure is to upgrade all nodes after every control plane upgrade.
     pub(super) is_lockstep_usual: bool,
     /// Whether the update of a kube-proxy also replaces the nodes of its pool, as on Gardener.
     pub(super) updates_replace_nodes: bool,
-    /// Whether the nodes of one owner, such as a MachineSet, are rolled no lower than the newest of them. Off for a
-    /// rollback, which takes them lower.
+    /// Whether the nodes of one owner, such as a MachineSet, are never set to a lower minor than the newest of them runs.
+    /// Off for a rollback, which takes them lower.
     pub(super) groups_by_owner: bool,
 }
 
-impl Settings {
-    /// Whether an upgrade that is under way is finished before any roll that it does not need.
+impl PlanSettings {
+    /// Whether a half-done control plane upgrade (kube-apiservers on two minors) is finished before any node upgrade that
+    /// it does not need.
     pub(super) const fn finishes_running_upgrade_first(self) -> bool {
         self.sets_one_version || self.lockstep && self.is_lockstep_usual
     }
 }
 
-/// Which pools are rolled as a whole.
+/// Which node pools must have all their nodes upgraded in the same step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum WholePools {
     None,
     /// Managed node groups, whose nodes all run the same version.
     NodeGroups,
-    /// All pools that a label names. A role is not a pool here.
+    /// All pools that a node label names. Nodes that only share a role, such as `worker`, are not a pool here.
     Labelled,
 }
 
@@ -90,12 +93,13 @@ impl WholePools {
 
 impl PlanOptions {
     /// These options with the defaults of the cluster's platform filled in.
-    pub(super) fn with_platform_defaults(&self, inventory: &Inventory) -> Settings {
-        let habits = platforms::habits(inventory);
+    pub(super) fn with_platform_defaults(&self, inventory: &Inventory) -> PlanSettings {
+        let habits = platforms::upgrade_behaviour(inventory);
         let finish_nodes = (self.finish_nodes)
             .unwrap_or(habits.lag_only_under_way || self.upgrades_all_nodes_by_default(&habits));
-        let lockstep = self.lockstep == Some(true) || finish_nodes && self.finishes_in_lockstep(inventory);
-        Settings {
+        let lockstep =
+            self.lockstep == Some(true) || finish_nodes && self.finish_nodes_implies_lockstep(inventory);
+        PlanSettings {
             node_step_one: self.node_step_one.unwrap_or(habits.one_minor_a_roll),
             finish_nodes: lockstep || finish_nodes,
             whole_pools: match self.whole_pools {
@@ -107,72 +111,86 @@ impl PlanOptions {
             lockstep,
             sets_one_version: habits.sets_one_version,
             is_lockstep_usual: habits.lockstep != Lockstep::OnRequest,
-            updates_replace_nodes: matches!(Spec::of(inventory).kube_proxy, KubeProxy::WithPool),
+            updates_replace_nodes: matches!(
+                PlatformSpec::that_upgrades_control_plane(inventory).kube_proxy,
+                KubeProxyUpdate::WithPool
+            ),
             groups_by_owner: true,
         }
     }
 
-    /// Adds what the platform's control plane step has left unfinished. Nothing is added until all kube-apiservers run
-    /// the goal, because a hop does that work.
-    pub(crate) fn with_unfinished_work(mut self, rest: &Rest) -> Self {
-        if rest.may_nodes_move_to_goal() {
-            self.unfinished.clone_from(&rest.unfinished);
+    /// These options, with the nodes and kube-proxies that the platform's control plane upgrade has left behind. Nothing
+    /// is added until all kube-apiservers run the requested version, because the next control plane upgrade takes them
+    /// along.
+    pub(crate) fn with_unfinished_platform_upgrade(mut self, progress: &TargetProgress) -> Self {
+        if progress.is_control_plane_ready_for_nodes() {
+            self.unfinished.clone_from(&progress.unfinished);
         }
         self
     }
 
-    /// Whether `--finish-nodes` means lockstep. The least work would take a worker from 1.31 to 1.34 at once, which
-    /// kubeadm cannot do in place, and with which Canonical Kubernetes admits no new control-plane machine.
-    pub(super) fn finishes_in_lockstep(&self, inventory: &Inventory) -> bool {
-        let would_replace = Spec::of(inventory).habits.lagging_workers == Some(Loss::InPlaceUpgrade);
+    /// Whether `--finish-nodes` also means that all nodes are upgraded after every control plane upgrade. The plan with
+    /// the least work would take a worker from 1.31 to 1.34 at once, which kubeadm cannot do in place, and with which
+    /// Canonical Kubernetes admits no new control-plane machine.
+    pub(super) fn finish_nodes_implies_lockstep(&self, inventory: &Inventory) -> bool {
+        let would_replace = PlatformSpec::that_upgrades_control_plane(inventory)
+            .habits
+            .lagging_workers
+            == Some(LostWhenLagging::InPlaceUpgrade);
         (would_replace
             || platforms::needs_uniform_nodes_to_join_host(inventory)
-            || self.prefers_lockstep(&platforms::habits(inventory)))
+            || self.prefers_lockstep(&platforms::upgrade_behaviour(inventory)))
             && !self.keep_rollback
             && self.lockstep != Some(false)
     }
 
-    /// Whether the platform prefers lockstep, and no flag overrides that. A rollout list and `--keep-rollback` ask to
-    /// leave nodes behind.
-    fn prefers_lockstep(&self, habits: &Habits) -> bool {
+    /// Whether the platform prefers to upgrade all nodes after every control plane upgrade, and no flag overrides that.
+    /// `--rollout` and `--keep-rollback` ask to leave nodes behind.
+    fn prefers_lockstep(&self, habits: &UpgradeBehaviour) -> bool {
         habits.lockstep != Lockstep::OnRequest && self.rollout.is_none() && !self.keep_rollback
     }
 
-    /// Whether the platform's preference for lockstep takes all nodes to the target even without `--finish-nodes`.
-    fn upgrades_all_nodes_by_default(&self, habits: &Habits) -> bool {
+    /// Whether all nodes go to the target even without `--finish-nodes`, because the platform prefers that they follow
+    /// every control plane upgrade.
+    fn upgrades_all_nodes_by_default(&self, habits: &UpgradeBehaviour) -> bool {
         self.prefers_lockstep(habits)
             && (habits.lockstep == Lockstep::Needed || !self.verifies && self.lockstep != Some(false))
     }
 
-    /// Whether the plan is in lockstep because of the platform's preference, and no flag asks for that.
-    pub(super) fn is_lockstep_unasked(&self, inventory: &Inventory) -> bool {
+    /// Whether all nodes follow every control plane upgrade only because the platform prefers it, without a flag that
+    /// asks for that.
+    pub(super) fn is_lockstep_only_by_platform_default(&self, inventory: &Inventory) -> bool {
         self.finish_nodes.or(self.lockstep).is_none()
-            && self.upgrades_all_nodes_by_default(&platforms::habits(inventory))
+            && self.upgrades_all_nodes_by_default(&platforms::upgrade_behaviour(inventory))
     }
 
-    /// The value of `--finish-nodes` for the commands that ask this question again. Some of them have `--verify`, so a
-    /// default that depends on that flag is written out.
-    pub(crate) fn finish_nodes_to_repeat(&self, rest: &Rest, inventory: &Inventory) -> Option<bool> {
-        let habits = platforms::habits(inventory);
+    /// The value of `--finish-nodes` for the suggested commands that run this check again; `None` to omit the flag. Some
+    /// of them have `--verify`, so a default that depends on that flag is written out.
+    pub(crate) fn finish_nodes_flag_for_rerun_command(
+        &self,
+        progress: &TargetProgress,
+        inventory: &Inventory,
+    ) -> Option<bool> {
+        let habits = platforms::upgrade_behaviour(inventory);
         let depends_on_verify = habits.lockstep == Lockstep::ByDefault
             && self.prefers_lockstep(&habits)
             && self.lockstep.is_none()
-            && !rest.is_rollback;
-        (self.finish_nodes).or(depends_on_verify.then(|| rest.includes_all()))
+            && !progress.is_rollback;
+        (self.finish_nodes).or(depends_on_verify.then(|| progress.must_all_nodes_reach_target()))
     }
 
-    /// The names in the rollout list.
-    pub(super) fn rollout_names(&self) -> RolloutNames<'_> {
+    /// The node names that `--rollout` gives, as a set.
+    pub(super) fn rollout_node_names(&self) -> RolloutNodeNames<'_> {
         let names = self.rollout.as_ref();
-        RolloutNames(names.map(|names| names.iter().map(String::as_str).collect()))
+        RolloutNodeNames(names.map(|names| names.iter().map(String::as_str).collect()))
     }
 }
 
-/// The names in the rollout list, if there is one.
-pub(super) struct RolloutNames<'a>(Option<HashSet<&'a str>>);
+/// The names of the nodes that `--rollout` asks to upgrade to the target; `None` without that flag.
+pub(super) struct RolloutNodeNames<'a>(Option<HashSet<&'a str>>);
 
-impl RolloutNames<'_> {
-    /// Whether the rollout list contains `node`, by its name or one of its other names.
+impl RolloutNodeNames<'_> {
+    /// Whether `--rollout` names `node`, by its name or one of its aliases.
     pub(super) fn contains_node(&self, node: &Node) -> bool {
         self.0.as_ref().is_some_and(|names| {
             names.contains(node.name.as_str())
@@ -180,8 +198,8 @@ impl RolloutNames<'_> {
         })
     }
 
-    /// Whether there is a rollout list that does not contain `node`.
-    pub(super) fn exists_and_omits_node(&self, node: &Node) -> bool {
+    /// Whether `--rollout` was given and does not name `node`.
+    pub(super) fn is_given_but_omits_node(&self, node: &Node) -> bool {
         self.0.is_some() && !self.contains_node(node)
     }
 }

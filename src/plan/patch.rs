@@ -7,39 +7,48 @@
 use std::collections::BTreeSet;
 
 use super::options::PlanOptions;
-use super::problem::build::DaemonSets;
-use super::rest::{Lag, Rest};
+use super::problem::build::KubeProxyDaemonSets;
+use super::rest::{LaggingComponent, TargetProgress};
 use super::steps::{Plan, Reason, Step, StepKind};
-use super::upgrade::why_too_little_was_read;
-use super::write::step::{Roll, StepWriter};
+use super::upgrade::missing_data_that_prevents_plan;
+use super::write::step::{NodesChangedByStep, StepWriter};
 use crate::inventory::Inventory;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
-use crate::platforms::{Carried, Spec};
+use crate::platforms::{AutomaticUpgrades, PlatformSpec};
 
-/// A copy of `plan` followed by the steps that install the goal's patch; `None` if no such step is needed.
-pub(crate) fn plan_with_patch_steps(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory) -> Option<Plan> {
-    let minor = rest.goal.minor();
-    let reaches_minor = plan.map_or_else(
+/// A copy of `minor_upgrade_plan`, followed by the steps that install the requested patch release; `None` if no such step
+/// is needed.
+pub(crate) fn plan_with_patch_release_steps(
+    minor_upgrade_plan: Option<&Plan>,
+    progress: &TargetProgress,
+    inventory: &Inventory,
+) -> Option<Plan> {
+    let minor = progress.goal.minor();
+    let reaches_minor = minor_upgrade_plan.map_or_else(
         || Apiservers::of(inventory) == Some(Apiservers::all_at(minor)),
         |plan| plan.obstacle.is_none(),
     );
     // If the patch of a kube-apiserver is unknown, no step is made: a node could get a higher patch than that apiserver.
-    let is_known = rest.goal.release.has_patch() && !rest.unknown.contains(&Component::KubeApiserver);
-    if !is_known || rest.is_rollback || !reaches_minor || why_too_little_was_read(inventory).is_some() {
+    let is_known = progress.goal.release.has_patch() && !progress.unknown.contains(&Component::KubeApiserver);
+    if !is_known
+        || progress.is_rollback
+        || !reaches_minor
+        || missing_data_that_prevents_plan(inventory).is_some()
+    {
         return None;
     }
-    let earlier = plan
+    let earlier = minor_upgrade_plan
         .iter()
         .flat_map(|plan| &plan.steps)
         .filter(|step| step.to == minor);
     let moved = earlier.clone().filter(|step| step.kind != StepKind::KubeProxy);
     let moved: BTreeSet<&String> = moved.flat_map(|step| step.nodes.iter()).collect();
-    let left = rest.left.iter().filter(|(lag, _)| lag.release.minor == minor);
+    let left = progress.left.iter().filter(|(lag, _)| lag.release.minor == minor);
     let below = left
         .filter(|(lag, _)| lag.is_of_node)
         .flat_map(|(_, nodes)| nodes);
-    let below = below.filter(|node| !moved.contains(node) && !rest.ahead.contains(*node));
+    let below = below.filter(|node| !moved.contains(node) && !progress.ahead.contains(*node));
     let below: BTreeSet<&String> = below.collect();
 
     let flags = PlanOptions::default();
@@ -50,23 +59,23 @@ pub(crate) fn plan_with_patch_steps(plan: Option<&Plan>, rest: &Rest, inventory:
             .map(|(index, _)| index)
             .collect()
     };
-    let is_carried = |node: &String| below.contains(node) && rest.unfinished.nodes.contains(node);
+    let is_carried = |node: &String| below.contains(node) && progress.unfinished.nodes.contains(node);
     let mut steps = Vec::new();
     // A step of the control plane to this minor installs the patch too.
     if !earlier.clone().any(is_control_plane_step) {
         steps.extend(control_plane_patch_steps(
-            rest,
+            progress,
             inventory,
             &writer,
             &indexes(&is_carried),
         ));
     }
     let is_hop = |steps: &[Step]| steps.iter().any(|it| it.kind == StepKind::Hop && it.to == minor);
-    let has_hop = is_hop(&steps) || plan.is_some_and(|plan| is_hop(&plan.steps));
+    let has_hop = is_hop(&steps) || minor_upgrade_plan.is_some_and(|plan| is_hop(&plan.steps));
     let nodes = indexes(&|node| below.contains(node) && !(has_hop && is_carried(node)));
-    let mut whole = plan.cloned().unwrap_or_else(|| Plan {
+    let mut whole = minor_upgrade_plan.cloned().unwrap_or_else(|| Plan {
         proved: true,
-        finish_nodes: rest.includes_all(),
+        finish_nodes: progress.must_all_nodes_reach_target(),
         ..Plan::default()
     });
     if !nodes.is_empty() {
@@ -79,14 +88,14 @@ pub(crate) fn plan_with_patch_steps(plan: Option<&Plan>, rest: &Rest, inventory:
             steps.is_empty() && whole.steps.last().is_some_and(|it| it.kind == StepKind::Kubelets);
         whole.windows += usize::from(!is_in_window);
         whole.node_rolls += nodes.len();
-        let roll = Roll {
+        let roll = NodesChangedByStep {
             nodes,
             kubelet: Some(minor),
-            ..Roll::default()
+            ..NodesChangedByStep::default()
         };
         steps.push(Step {
             window: Some(whole.windows),
-            ..writer.roll_step(&roll, minor, reason)
+            ..writer.node_upgrade_or_rollback_step(&roll, minor, reason)
         });
     }
     if steps.is_empty() {
@@ -98,23 +107,30 @@ pub(crate) fn plan_with_patch_steps(plan: Option<&Plan>, rest: &Rest, inventory:
         let number = whole.steps.len() + 1;
         whole.steps.push(Step { number, ..step });
     }
-    let staying = rest
+    let staying = progress
         .short
         .iter()
-        .filter(|node| !rest.goal_includes_node(node) && !moved.contains(node));
+        .filter(|node| !progress.must_node_reach_target(node) && !moved.contains(node));
     let optional: BTreeSet<&String> = staying.chain(&whole.optional).collect();
     whole.optional = optional.into_iter().cloned().collect();
     whole.alternatives.clear();
     Some(whole)
 }
 
-/// Cuts `plan` after the step that raises the emulated version, if the control plane then still needs a step for the
-/// patch. No node may get the patch before the control plane.
-pub(super) fn cut_plan_before_patch(plan: &mut Plan, rest: &Rest, inventory: &Inventory) {
-    let reaching = |kind| (plan.steps.iter()).position(|it| it.kind == kind && it.to == rest.goal.minor());
-    let is_unpatched = rest.lacks_patch_on_apiserver
+/// Drops the steps of `plan` after the one that raises the emulated version, if the kube-apiservers then still lack the
+/// requested patch release. No node may get that patch before the control plane.
+pub(super) fn drop_steps_awaiting_apiserver_patch(
+    plan: &mut Plan,
+    progress: &TargetProgress,
+    inventory: &Inventory,
+) {
+    let reaching =
+        |kind| (plan.steps.iter()).position(|it| it.kind == kind && it.to == progress.goal.minor());
+    let is_unpatched = progress.lacks_patch_on_apiserver
         && reaching(StepKind::Hop).is_none()
-        && Spec::of(inventory).patches_itself.is_none();
+        && PlatformSpec::that_upgrades_control_plane(inventory)
+            .patches_itself
+            .is_none();
     let Some(last) = reaching(StepKind::Emulation).filter(|_| is_unpatched) else {
         return;
     };
@@ -135,21 +151,23 @@ fn is_control_plane_step(step: &Step) -> bool {
     }
 }
 
-/// The step that installs the patch on the kube-apiservers and the `carried` nodes, or the steps that finish an
-/// interrupted one.
+/// The step that installs the requested patch release on the kube-apiservers and on the nodes that the platform upgrades
+/// with them, or the steps that finish such an upgrade if it was interrupted.
 fn control_plane_patch_steps(
-    rest: &Rest,
+    progress: &TargetProgress,
     inventory: &Inventory,
     writer: &StepWriter<'_>,
-    carried: &[usize],
+    platform_upgraded_node_indexes: &[usize],
 ) -> Vec<Step> {
-    let minor = rest.goal.minor();
-    let lacks = |is_such: fn(&Lag) -> bool| {
-        rest.left
+    let minor = progress.goal.minor();
+    let lacks = |is_such: fn(&LaggingComponent) -> bool| {
+        progress
+            .left
             .keys()
             .any(|lag| lag.release.minor == minor && is_such(lag))
     };
-    let mut daemon_sets = DaemonSets::of(inventory, &Carried::of(inventory));
+    let mut daemon_sets =
+        KubeProxyDaemonSets::find_in_inventory(inventory, &AutomaticUpgrades::of(inventory));
     for (index, node) in inventory
         .nodes
         .iter()
@@ -161,7 +179,7 @@ fn control_plane_patch_steps(
             .iter()
             .filter(|proxy| proxy.running_or_starting_version().is_some())
         {
-            daemon_sets.record_pod_on_node(proxy, index);
+            daemon_sets.record_pod_and_get_daemon_set_index(proxy, index);
         }
     }
     let following = daemon_sets
@@ -170,15 +188,18 @@ fn control_plane_patch_steps(
         .filter(|it| it.follows && !it.nodes.is_empty());
     let following: Vec<_> = following.collect();
     let step = |kind, reason| Step::new(kind, minor, minor, reason);
-    if rest.lacks_patch_on_apiserver
-        || Spec::of(inventory).habits.moves_nodes && rest.lacks_build_everywhere()
+    if progress.lacks_patch_on_apiserver
+        || PlatformSpec::that_upgrades_control_plane(inventory)
+            .habits
+            .moves_nodes
+            && progress.is_requested_vendor_build_missing()
     {
         let hop = step(StepKind::Hop, Reason::Target { target: minor });
-        vec![writer.with_nodes_and_workloads(hop, carried, &following)]
+        vec![writer.add_nodes_and_proxies_moving_along(hop, platform_upgraded_node_indexes, &following)]
     } else if lacks(|lag| lag.component.is_manager()) {
-        vec![writer.with_workloads(step(StepKind::ControlPlane, Reason::FinishHop), &following)]
-    } else if rest.unfinished.has_kube_proxy && lacks(|lag| !lag.is_of_node) {
-        let update = |daemon_set| writer.update_step(daemon_set, minor, minor, Reason::FinishHop);
+        vec![writer.add_proxy_workloads_to_step(step(StepKind::ControlPlane, Reason::FinishHop), &following)]
+    } else if progress.unfinished.has_kube_proxy && lacks(|lag| !lag.is_of_node) {
+        let update = |daemon_set| writer.proxy_update_step(daemon_set, minor, minor, Reason::FinishHop);
         following.into_iter().map(update).collect()
     } else {
         Vec::new()

@@ -1,14 +1,16 @@
 //! Makes the plan for an inventory and a target: the stages in their order. Every plan is replayed by the check before
 //! it is returned.
 
-use super::facts::{Followers, Outrun, PlanFacts, nodes_upgraded_without_need};
-use super::options::{PlanOptions, Settings, WholePools};
-use super::problem::build::Problem;
-use super::problem::hops::Hops;
-use super::problem::violations::SkewRules;
-use super::search::budget::Budget;
-use super::search::task::Task;
-use super::steps::{Alternative, Cause, NoPlan, Obstacle, Plan, Planned, Reason, StepKind, Way};
+use super::facts::{NodesLeftTooFarBehind, PlanFacts, PlatformUpgradedNodes, nodes_upgraded_without_need};
+use super::options::{PlanOptions, PlanSettings, WholePools};
+use super::problem::build::PlanningProblem;
+use super::problem::hops::UpgradeTimeline;
+use super::problem::violations::SkewRuleCache;
+use super::search::budget::SearchBudget;
+use super::search::task::PlanningTask;
+use super::steps::{
+    Alternative, NoPlan, Obstacle, ObstacleCause, Plan, PlanOutcome, PlanStrategy, Reason, StepKind,
+};
 use super::write::obstacle;
 use super::write::step::StepWriter;
 use super::write::upgrade::UpgradeWriter;
@@ -21,63 +23,67 @@ use crate::policy::skew_policy::Policy;
 /// The widest span of minors that a plan can have.
 const MAX_MINORS_IN_PLAN: u16 = 63;
 
-/// The steps that take `inventory` to `target`: the hops, and before each of them only what it requires, or with
-/// lockstep all nodes.
+/// Plans the steps that take `inventory` to `target`: the control plane upgrades, and before each of them only the node
+/// and kube-proxy upgrades that it requires, or with `--lockstep` those of all nodes.
 ///
-/// There is always a result; if the target cannot be reached, the plan has an obstacle. Every plan was replayed by
+/// There is always a result; if the target cannot be reached, the plan has an obstacle. Every plan has passed
 /// [`check::check`].
 pub fn upgrade(
     inventory: &Inventory,
     policy: &Policy,
     target: Minor,
     options: &PlanOptions,
-) -> (Planned, PlanFacts) {
-    plan_upgrade_within_budget(&Budget::default(), inventory, policy, target, options)
+) -> (PlanOutcome, PlanFacts) {
+    plan_upgrade_within_budget(&SearchBudget::default(), inventory, policy, target, options)
 }
 
-/// Plans like [`upgrade`], with the given limits on the work. Afterwards `budget` has what is left.
+/// Plans like [`upgrade`], but the search may do only as much work as `budget` allows. Afterwards `budget` has what is
+/// left.
 pub(super) fn plan_upgrade_within_budget(
-    budget: &Budget,
+    budget: &SearchBudget,
     inventory: &Inventory,
     policy: &Policy,
     target: Minor,
     options: &PlanOptions,
-) -> (Planned, PlanFacts) {
-    if let Some(why) = why_too_little_was_read(inventory) {
-        return (Planned::None(why), PlanFacts::default());
+) -> (PlanOutcome, PlanFacts) {
+    if let Some(why) = missing_data_that_prevents_plan(inventory) {
+        return (PlanOutcome::None(why), PlanFacts::default());
     }
     let settings = options.with_platform_defaults(inventory);
-    let Some(problem) = Problem::of(inventory, options, settings) else {
-        return (Planned::None(NoPlan::NoServerVersion), PlanFacts::default());
+    let Some(problem) = PlanningProblem::of(inventory, options, settings) else {
+        return (PlanOutcome::None(NoPlan::NoServerVersion), PlanFacts::default());
     };
     let plan = if target < problem.today.hi {
-        stopped_plan(Cause::TargetBelowNewest {
+        empty_plan_blocked_by(ObstacleCause::TargetBelowNewest {
             newest: problem.today.hi,
         })
     } else {
-        let plan_for = |inventory: &Inventory, problem: &Problem| {
-            plan_without_replay(budget, inventory, policy, target, options, settings, problem)
+        let plan_for = |inventory: &Inventory, problem: &PlanningProblem| {
+            build_unchecked_plan(budget, inventory, policy, target, options, settings, problem)
         };
         let check = |plan: &Plan| check::check(inventory, policy, target, options, plan);
-        let finishing = finish::plan_with_interrupted_step(
+        let finishing = finish::plan_finishing_interrupted_upgrade(
             (inventory, &problem),
             (target, options),
-            |after| Some(plan_for(after, &Problem::of(after, options, settings)?)),
+            |after| Some(plan_for(after, &PlanningProblem::of(after, options, settings)?)),
             |plan| check(plan).is_ok(),
         );
         finishing.unwrap_or_else(|| {
             let plan = plan_for(inventory, &problem);
-            check(&plan).map_or_else(|broken| stopped_plan(Cause::Refused { broken }), |()| plan)
+            check(&plan).map_or_else(
+                |broken| empty_plan_blocked_by(ObstacleCause::Refused { broken }),
+                |()| plan,
+            )
         })
     };
     let mut plan = Plan {
         finish_nodes: settings.finish_nodes,
-        whole_pools: rolls_whole_pools(inventory, settings.whole_pools),
+        whole_pools: upgrades_pools_as_a_whole(inventory, settings.whole_pools),
         ..plan
     };
     // The search treats the nodes that the platform's control plane step left unfinished as if the rollout listed them,
     // so their reason is corrected here.
-    let rollout = options.rollout_names();
+    let rollout = options.rollout_node_names();
     let is_listed = |node: &String| inventory.node(node).is_some_and(|it| rollout.contains_node(it));
     for step in plan.steps.iter_mut().filter(|it| it.kind == StepKind::Kubelets) {
         let is_unfinished = |node| options.unfinished.nodes.contains(node);
@@ -91,7 +97,7 @@ pub(super) fn plan_upgrade_within_budget(
             _ => continue,
         };
     }
-    let in_lockstep = Settings {
+    let in_lockstep = PlanSettings {
         lockstep: true,
         ..settings
     };
@@ -100,10 +106,10 @@ pub(super) fn plan_upgrade_within_budget(
     } else {
         problem.today.lo
     };
-    let outrun = || Outrun::of(inventory, &plan, today, options);
+    let outrun = || NodesLeftTooFarBehind::find_in_plan(inventory, &plan, today, options);
     let facts = PlanFacts {
         lockstep: settings.lockstep,
-        followers: Followers::of(inventory, &plan),
+        followers: PlatformUpgradedNodes::find_in_plan(inventory, &plan),
         outrun: (!settings.lockstep).then(outrun).flatten(),
         may_stay: nodes_upgraded_without_need(&plan, || {
             let fewest = PlanOptions {
@@ -115,13 +121,15 @@ pub(super) fn plan_upgrade_within_budget(
                     .0
                     .plan()
             };
-            options.is_lockstep_unasked(inventory).then(plan_fewest)?
+            options
+                .is_lockstep_only_by_platform_default(inventory)
+                .then(plan_fewest)?
         }),
     };
-    (Planned::Plan(Box::new(plan)), facts)
+    (PlanOutcome::Plan(Box::new(plan)), facts)
 }
 
-pub(super) fn why_too_little_was_read(inventory: &Inventory) -> Option<NoPlan> {
+pub(super) fn missing_data_that_prevents_plan(inventory: &Inventory) -> Option<NoPlan> {
     let is_unread = |resource: Resource| {
         let mut gaps = inventory.gaps.iter();
         gaps.any(|gap| gap.required && gap.reason.lacks_list_of(resource))
@@ -135,7 +143,7 @@ pub(super) fn why_too_little_was_read(inventory: &Inventory) -> Option<NoPlan> {
     }
 }
 
-fn stopped_plan(cause: Cause) -> Plan {
+fn empty_plan_blocked_by(cause: ObstacleCause) -> Plan {
     Plan {
         obstacle: Some(Obstacle {
             hop: None,
@@ -147,24 +155,24 @@ fn stopped_plan(cause: Cause) -> Plan {
     }
 }
 
-fn rolls_whole_pools(inventory: &Inventory, whole_pools: WholePools) -> bool {
+fn upgrades_pools_as_a_whole(inventory: &Inventory, whole_pools: WholePools) -> bool {
     let judged = inventory.nodes.iter().filter(|node| node.is_judged());
     whole_pools == WholePools::Labelled || judged.into_iter().any(|node| whole_pools.includes_pool_of(node))
 }
 
-fn plan_without_replay(
-    budget: &Budget,
+fn build_unchecked_plan(
+    budget: &SearchBudget,
     inventory: &Inventory,
     policy: &Policy,
     target: Minor,
-    options: &PlanOptions,
-    settings: Settings,
-    problem: &Problem,
+    flags: &PlanOptions,
+    flags_with_defaults: PlanSettings,
+    problem: &PlanningProblem,
 ) -> Plan {
-    let hops = Hops::new(problem, policy, target);
-    let (base, newest) = minor_range(problem, target);
-    let skew = SkewRules::new(policy, hops.moments(), base, newest.max(target));
-    let task = |settings: Settings| Task {
+    let hops = UpgradeTimeline::new(problem, policy, target);
+    let (base, newest) = lowest_target_and_newest_running_minor(problem, target);
+    let skew = SkewRuleCache::new(policy, hops.all_apiserver_states(), base, newest.max(target));
+    let task = |settings: PlanSettings| PlanningTask {
         problem,
         hops: &hops,
         skew: &skew,
@@ -174,20 +182,20 @@ fn plan_without_replay(
         base,
         newest,
     };
-    let task_of_plan = task(settings);
-    let solution = if settings.lockstep {
-        lockstep::solve(&task_of_plan)
+    let task_of_plan = task(flags_with_defaults);
+    let solution = if flags_with_defaults.lockstep {
+        lockstep::solve_in_lockstep(&task_of_plan)
     } else {
         task_of_plan.solve()
     };
-    let model = task_of_plan.model(solution.last);
-    let step_writer = StepWriter::new(inventory, options);
+    let model = task_of_plan.model_ending_at(solution.last);
+    let step_writer = StepWriter::new(inventory, flags);
     let mut writer = UpgradeWriter::new(&model, &step_writer);
     writer.write_steps(&solution.moves);
     let obstacle = match solution.dead_end {
         Some(dead_end) => {
-            let versions = &writer.versions()[dead_end.subproblem];
-            Some(obstacle::obstacle_of(
+            let versions = &writer.versions_after_written_steps()[dead_end.subproblem];
+            Some(obstacle::explain_why_plan_stops(
                 inventory,
                 &task_of_plan,
                 &model,
@@ -204,41 +212,42 @@ fn plan_without_replay(
     plan.lower_bound = (!solution.is_proved).then_some(solution.lower_bound.min(plan.node_rolls));
     if plan.obstacle.is_none() && plan.proved {
         let windows_and_rolls = (plan.windows, plan.node_rolls);
-        plan.alternatives = costs_of_alternatives(
+        plan.alternatives = window_and_upgrade_counts_per_strategy(
             task,
-            settings,
+            flags_with_defaults,
             windows_and_rolls,
-            options.finishes_in_lockstep(inventory),
+            flags.finish_nodes_implies_lockstep(inventory),
         );
     }
     plan
 }
 
-/// The cost of each way to plan; `windows_and_rolls` is that of this plan. Ways that do not reach the target are left out.
-fn costs_of_alternatives<'a>(
-    task: impl Fn(Settings) -> Task<'a>,
-    chosen_settings: Settings,
-    windows_and_rolls: (usize, usize),
-    finishes_in_lockstep: bool,
+/// The maintenance windows and node upgrades that each planning strategy needs. `chosen_window_and_node_upgrade_counts`
+/// has them for `chosen_settings`, which are not planned again. Strategies that do not reach the target are left out.
+fn window_and_upgrade_counts_per_strategy<'a>(
+    task_with_settings: impl Fn(PlanSettings) -> PlanningTask<'a>,
+    chosen_settings: PlanSettings,
+    chosen_window_and_node_upgrade_counts: (usize, usize),
+    finish_nodes_implies_lockstep: bool,
 ) -> Vec<Alternative> {
     let ways = [
-        (Way::Least, false, false),
-        (Way::NodeStepOne, true, false),
-        (Way::FinishNodes, false, true),
+        (PlanStrategy::Least, false, false),
+        (PlanStrategy::NodeStepOne, true, false),
+        (PlanStrategy::FinishNodes, false, true),
     ];
     let priced = ways.into_iter().filter_map(|(way, node_step_one, finish_nodes)| {
-        let settings = Settings {
+        let settings = PlanSettings {
             node_step_one,
             finish_nodes,
-            lockstep: finish_nodes && finishes_in_lockstep,
+            lockstep: finish_nodes && finish_nodes_implies_lockstep,
             ..chosen_settings
         };
         let (windows, node_rolls) = if settings == chosen_settings {
-            windows_and_rolls
+            chosen_window_and_node_upgrade_counts
         } else if settings.lockstep {
-            lockstep::count_windows_and_node_rolls(&task(settings))?
+            lockstep::count_windows_and_node_upgrades(&task_with_settings(settings))?
         } else {
-            task(settings).count_windows_and_node_rolls()?
+            task_with_settings(settings).count_windows_and_node_upgrades()?
         };
         Some(Alternative {
             way,
@@ -250,7 +259,7 @@ fn costs_of_alternatives<'a>(
 }
 
 /// The lowest minor that anything may be moved to, and the newest that anything runs today.
-fn minor_range(problem: &Problem, target: Minor) -> (Minor, Minor) {
+fn lowest_target_and_newest_running_minor(problem: &PlanningProblem, target: Minor) -> (Minor, Minor) {
     let groups = problem
         .subproblems
         .iter()

@@ -1,7 +1,7 @@
 //! The cluster after the first steps of a plan. This only applies the steps; `check` decides whether they are allowed.
 
 use super::steps::{Step, StepKind};
-use crate::inventory::assumption::{Assumed, Move, after_upgrades};
+use crate::inventory::assumption::{Assumed, SimulatedUpgrade, inventory_after_upgrades};
 use crate::inventory::component::Component;
 use crate::inventory::{InstanceSource, Inventory};
 use crate::platforms;
@@ -17,38 +17,47 @@ pub fn after(inventory: Inventory, steps: &[Step]) -> Inventory {
         .filter(|component| {
             let mut own = inventory.instances.iter().filter(|it| it.component == *component);
             own.any(|instance| instance.judged && instance.from != InstanceSource::Assumed)
-                && platforms::terms_if_platform_chooses_version(*component, &inventory).is_none()
+                && platforms::as_platform_chosen_cloud_manager(*component, &inventory).is_none()
         })
         .collect();
-    let moves = steps.iter().flat_map(|step| moves_of_step(step, &managers));
-    after_upgrades(inventory, moves)
+    let moves = steps
+        .iter()
+        .flat_map(|step| version_changes_of_step(step, &managers));
+    inventory_after_upgrades(inventory, moves)
 }
 
-fn moves_of_step<'a>(step: &'a Step, managers: &[Component]) -> Vec<Move<'a>> {
+fn version_changes_of_step<'a>(
+    step: &'a Step,
+    managers_following_apiserver: &[Component],
+) -> Vec<SimulatedUpgrade<'a>> {
     let to = step.to;
-    let proxies = Move::Workloads(&step.workloads, to);
+    let proxies = SimulatedUpgrade::Workloads(&step.workloads, to);
     // In a rollback the hop names the kube-apiserver, because the managers have gone before.
-    let managers = managers.iter().filter(|_| step.component.is_none());
-    let managers = managers.filter(|it| step.raises_minor() || **it != Component::CloudControllerManager);
-    let control_plane = managers.map(|component| Move::Component(*component, to));
+    let managers = managers_following_apiserver
+        .iter()
+        .filter(|_| step.component.is_none());
+    let managers =
+        managers.filter(|it| step.raises_apiserver_minor() || **it != Component::CloudControllerManager);
+    let control_plane = managers.map(|component| SimulatedUpgrade::Component(*component, to));
     match step.kind {
-        StepKind::Hop => std::iter::once(Move::Component(Component::KubeApiserver, to))
+        StepKind::Hop => std::iter::once(SimulatedUpgrade::Component(Component::KubeApiserver, to))
             .chain(control_plane)
-            .chain([Move::Nodes(&step.nodes, to), proxies])
+            .chain([SimulatedUpgrade::Nodes(&step.nodes, to), proxies])
             .collect(),
-        StepKind::Emulation => std::iter::once(Move::Component(Component::KubeApiserver, to))
+        StepKind::Emulation => std::iter::once(SimulatedUpgrade::Component(Component::KubeApiserver, to))
             .chain(control_plane)
             .collect(),
         StepKind::ControlPlane => match step.component {
-            Some(component) => vec![Move::Component(component, to), proxies],
+            Some(component) => vec![SimulatedUpgrade::Component(component, to), proxies],
             None => control_plane.chain([proxies]).collect(),
         },
-        StepKind::Kubelets => vec![Move::Nodes(&step.nodes, to)],
+        StepKind::Kubelets => vec![SimulatedUpgrade::Nodes(&step.nodes, to)],
         StepKind::KubeProxy => vec![proxies],
     }
 }
 
-/// Describes each step as an assumption, for a report about the cluster after these steps.
+/// Lists the version that each step sets, marked as assumed and not read from the cluster. It is for a report about the
+/// cluster as it would be after these steps.
 pub fn assumed(steps: &[Step]) -> Vec<Assumed> {
     let assumed = |step: &Step| {
         let (selector, nodes) = match step.kind {

@@ -1,29 +1,30 @@
 //! DigitalOcean Kubernetes.
 
-use super::hazards::{Hint, Source};
-use super::row::{Row, instruction_row};
+use super::hazards::{Source, SourcedHint};
+use super::row::{TaskTemplate, instruction_template};
 use super::spec::{
-    Habits, MANAGED, Marker, PoolLabel, ReleaseNotes, Spec, undocumented_way_back, updates_kube_proxy,
+    MANAGED, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, UpgradeBehaviour,
+    behaviour_that_updates_kube_proxy, undocumented_rollback,
 };
-use super::upgrader::{AUTOMATIC, Upgrader};
+use super::upgrader::{AUTOMATIC, NodeUpgrader};
 
 /// The label of a node pool. <https://docs.digitalocean.com/products/kubernetes/details/managed/>
 const POOL: &str = "doks.digitalocean.com/node-pool";
 
-pub(crate) static SPEC: Spec = Spec {
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     name: "doks",
     title: "DOKS",
     build: Some("-do."),
-    markers: &[Marker::Labels(&[POOL])],
+    markers: &[PlatformMarker::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &UPGRADE,
-    habits: Habits {
+    habits: UpgradeBehaviour {
         moves_nodes: true,
-        ..updates_kube_proxy(UPGRADE.source)
+        ..behaviour_that_updates_kube_proxy(UPGRADE.source)
     },
     upgraders: &[&NODES],
     picks_image: true,
-    blocked_drain_hint: Some(Hint {
+    blocked_drain_hint: Some(SourcedHint {
         text: "DOKS waits for 15 minutes, and then deletes the pods.",
         source: Source {
             url: UPGRADE.source,
@@ -34,17 +35,17 @@ pub(crate) static SPEC: Spec = Spec {
         of: "DOKS",
         url: "https://docs.digitalocean.com/products/kubernetes/details/changelog/",
     }),
-    way_back: Some(undocumented_way_back("DOKS", UPGRADE.source)),
+    way_back: Some(undocumented_rollback("DOKS", UPGRADE.source)),
     ..MANAGED
 };
 
-static NODES: Upgrader = Upgrader {
+static NODES: NodeUpgrader = NodeUpgrader {
     name: "DOKS",
     upgrade: &FINISH,
     ..AUTOMATIC
 };
 
-pub(crate) static UPGRADE: Row = instruction_row(
+pub(crate) static UPGRADE: TaskTemplate = instruction_template(
     "https://docs.digitalocean.com/products/kubernetes/how-to/upgrade-cluster/",
     "# Upgrade the cluster to {a-version}, as `doctl kubernetes cluster get-upgrades` lists it, in the form `{minor}.PATCH-do.N`.
 # {unless:patch}DOKS offers {minor} only from the latest patch of {from}, so that upgrade may have to come first.
@@ -52,7 +53,7 @@ pub(crate) static UPGRADE: Row = instruction_row(
 {wait}",
 );
 
-pub(crate) static FINISH: Row = instruction_row(
+pub(crate) static FINISH: TaskTemplate = instruction_template(
     "https://docs.digitalocean.com/products/kubernetes/how-to/upgrade-cluster/",
     "# DOKS replaces every node in a cluster upgrade, so the last one has not finished. Let it finish, or recycle these nodes.
 {wait}",

@@ -1,34 +1,38 @@
 //! Finds the platform that upgrades a cluster, and the upgrader of each of its nodes.
 
-use super::row::{Check, Topic};
-use super::spec::{ChosenManager, Habits, Lockstep, Offered, SELF_MANAGED, Spec, Variant, WayBack};
-use super::upgrader::Upgrader;
+use super::row::{ChecklistItem, ChecklistTopic};
+use super::spec::{
+    Lockstep, Offered, PlatformCloudManager, PlatformSpec, SELF_MANAGED, UpgradeBehaviour, VariantMarker,
+    WayBack,
+};
+use super::upgrader::NodeUpgrader;
 use super::{ALL, cluster_api, eks, general, local, others};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
-use crate::inventory::image::Reference;
+use crate::inventory::image::ImageReference;
 use crate::inventory::labels::CANONICAL_ROLE;
 use crate::inventory::platform::Detected;
 use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Instance, Inventory, Node};
 
-/// What a cluster shows beyond its platform: a variant such as Kubespray, or a product for laptops.
+/// The product that a cluster runs on top of its detected platform: a variant such as Kubespray, or a local cluster such as
+/// minikube.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Product {
-    /// One of the platform's [`Spec::variants`].
-    variant: Option<&'static Spec>,
+pub struct DetectedProduct {
+    /// One of the platform's [`PlatformSpec::variants`].
+    variant: Option<&'static PlatformSpec>,
     /// The product for laptops, such as minikube, if one has made the cluster.
-    local: Option<&'static Spec>,
+    local: Option<&'static PlatformSpec>,
 }
 
-impl Product {
+impl DetectedProduct {
     pub(crate) fn of(inventory: &Inventory) -> Self {
         let nodes = inventory.nodes.iter().filter(|node| node.virtual_node.is_none());
-        let platform = Self::default().spec(inventory.platform.as_ref());
+        let platform = Self::default().spec_of_variant_or_platform(inventory.platform.as_ref());
         let variant = platform.variants.iter().find(|(variant, _)| match *variant {
-            Variant::Label(key) => nodes.clone().any(|node| node.label(key).is_some()),
-            Variant::OwnApiservers => inventory.has_apiserver_on_node(),
-            Variant::ApiserverArgument(it) => inventory.details.apiserver_arguments.contains(it),
+            VariantMarker::Label(key) => nodes.clone().any(|node| node.label(key).is_some()),
+            VariantMarker::OwnApiservers => inventory.has_apiserver_on_node(),
+            VariantMarker::ApiserverArgument(it) => inventory.details.apiserver_arguments.contains(it),
         });
         let variant = variant.map(|&(_, spec)| spec);
         Self {
@@ -37,47 +41,51 @@ impl Product {
         }
     }
 
-    /// What upgrades the control plane: the platform or its variant, or else [`general::UNKNOWN`].
-    pub(crate) fn spec(self, detected: Option<&Detected>) -> &'static Spec {
+    /// The description of what upgrades the control plane: the detected platform or its variant, or else
+    /// [`general::UNKNOWN`].
+    pub(crate) fn spec_of_variant_or_platform(self, detected: Option<&Detected>) -> &'static PlatformSpec {
         let platform = detected.map(|it| it.platform.spec());
         self.variant.or(platform).unwrap_or(&general::UNKNOWN)
     }
 
     /// The platform whose procedure the operator follows.
-    pub(crate) fn platform_for_advice(self, detected: Option<&Detected>) -> &'static Spec {
-        self.local.unwrap_or_else(|| self.spec(detected))
+    pub(crate) fn spec_for_runbook(self, detected: Option<&Detected>) -> &'static PlatformSpec {
+        self.local
+            .unwrap_or_else(|| self.spec_of_variant_or_platform(detected))
     }
 }
 
-impl Spec {
+impl PlatformSpec {
     /// The platform or variant that upgrades the control plane of this cluster.
-    pub(crate) fn of(inventory: &Inventory) -> &'static Self {
-        inventory.product.spec(inventory.platform.as_ref())
+    pub(crate) fn that_upgrades_control_plane(inventory: &Inventory) -> &'static Self {
+        inventory
+            .product
+            .spec_of_variant_or_platform(inventory.platform.as_ref())
     }
 
     /// The platform whose procedure the operator of this cluster follows. On a laptop, that is a product such as minikube.
-    pub(crate) fn platform_for_advice(inventory: &Inventory) -> &'static Self {
-        inventory.product.platform_for_advice(inventory.platform.as_ref())
+    pub(crate) fn for_runbook(inventory: &Inventory) -> &'static Self {
+        inventory.product.spec_for_runbook(inventory.platform.as_ref())
     }
 
-    pub(crate) fn local(inventory: &Inventory) -> Option<&'static Self> {
+    pub(crate) fn of_local_cluster(inventory: &Inventory) -> Option<&'static Self> {
         inventory.product.local
     }
 
     /// Whether the platform offers this minor.
-    pub(crate) const fn has_release(&self, minor: Minor) -> bool {
+    pub(crate) const fn offers_minor(&self, minor: Minor) -> bool {
         minor.number() >= self.every_minor_from || minor.number().is_multiple_of(2)
     }
 
     /// The first minor above this one that the platform offers.
-    pub(crate) const fn release_after(&self, minor: Minor) -> Minor {
-        minor.newer_by(if self.has_release(minor.next()) { 1 } else { 2 })
+    pub(crate) const fn next_offered_minor(&self, minor: Minor) -> Minor {
+        minor.newer_by(if self.offers_minor(minor.next()) { 1 } else { 2 })
     }
 
     /// All minors above this one that the platform offers, in order.
-    pub(crate) fn releases_after(&self, minor: Minor) -> impl Iterator<Item = Minor> {
+    pub(crate) fn offered_minors_after(&self, minor: Minor) -> impl Iterator<Item = Minor> {
         let newer = (minor.number()..u16::MAX).map(|it| Minor::new(it).next());
-        newer.filter(|it| self.has_release(*it))
+        newer.filter(|it| self.offers_minor(*it))
     }
 
     /// Whether this is a platform that the cluster shows, and not [`general::UNKNOWN`].
@@ -93,18 +101,18 @@ impl Spec {
     /// The variant of this platform for a cluster that runs its kube-apiservers as pods, if there is one.
     pub(crate) fn self_hosted_variant(&self) -> Option<&'static Self> {
         let mut variants = self.variants.iter();
-        variants.find_map(|&(variant, spec)| matches!(variant, Variant::OwnApiservers).then_some(spec))
+        variants.find_map(|&(variant, spec)| matches!(variant, VariantMarker::OwnApiservers).then_some(spec))
     }
 
     /// The upgraders that the platform's nodes may have, in the order in which they are tried. Fargate, Auto Mode and
     /// Karpenter are recognised under any platform, such as Cluster API.
-    pub(super) fn all_upgraders(&self) -> impl Iterator<Item = &'static Upgrader> + use<> {
+    pub(super) fn all_upgraders(&self) -> impl Iterator<Item = &'static NodeUpgrader> + use<> {
         let first = [&eks::FARGATE, &eks::AUTO_MODE, self.karpenter];
         first.into_iter().chain(self.upgraders.iter().copied())
     }
 
-    fn upgrader(&self, node: &Node) -> &'static Upgrader {
-        let spec = if self.is_foreign(node) {
+    fn upgrader(&self, node: &Node) -> &'static NodeUpgrader {
+        let spec = if self.cannot_upgrade_os_of(node) {
             &SELF_MANAGED
         } else {
             self
@@ -114,42 +122,43 @@ impl Spec {
     }
 
     /// Whether the platform upgrades only its own operating system, and this node runs another.
-    pub(crate) fn is_foreign(&self, node: &Node) -> bool {
+    pub(crate) fn cannot_upgrade_os_of(&self, node: &Node) -> bool {
         self.foreign_node_hint.is_some() && node.machine.has_general_purpose_os
     }
 }
 
 /// What upgrades a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Upgraders {
-    pub(crate) own: &'static Upgrader,
-    /// The upgrader whose procedure the operator follows. It differs from `own` on a local cluster.
-    pub(crate) advised: &'static Upgrader,
+pub struct UpgradersOfNode {
+    pub(crate) own: &'static NodeUpgrader,
+    /// The way of upgrading the node that the runbook describes. It differs from `own` on a local cluster, such as
+    /// minikube.
+    pub(crate) advised: &'static NodeUpgrader,
 }
 
-impl Default for Upgraders {
+impl Default for UpgradersOfNode {
     fn default() -> Self {
         let (own, advised) = (&general::HOSTS, &general::HOSTS);
         Self { own, advised }
     }
 }
 
-impl Upgraders {
-    pub(crate) fn of(node: &Node, platform: &Spec, local: Option<&Spec>) -> Self {
+impl UpgradersOfNode {
+    pub(crate) fn of(node: &Node, platform: &PlatformSpec, laptop_product: Option<&PlatformSpec>) -> Self {
         let own = platform.upgrader(node);
         Self {
             own,
-            advised: local.map_or(own, |it| it.upgrader(node)),
+            advised: laptop_product.map_or(own, |it| it.upgrader(node)),
         }
     }
 }
 
 /// What the platform of this cluster does by itself when its control plane is upgraded.
-pub(crate) fn habits(inventory: &Inventory) -> Habits {
-    let spec = Spec::of(inventory);
+pub(crate) fn upgrade_behaviour(inventory: &Inventory) -> UpgradeBehaviour {
+    let spec = PlatformSpec::that_upgrades_control_plane(inventory);
     let mut habits = spec.habits;
     // One command replaces or upgrades all nodes of a local cluster.
-    if Spec::local(inventory).is_some() {
+    if PlatformSpec::of_local_cluster(inventory).is_some() {
         habits.lockstep = Lockstep::OnRequest;
     }
     let is_of_kubeadm = |node: &Node| {
@@ -165,24 +174,24 @@ pub(crate) fn habits(inventory: &Inventory) -> Habits {
 
 /// Who chooses the version of a cluster's cloud-controller-manager.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct CloudManager {
-    /// The platform's terms, if the image is one that it would choose.
-    terms: Option<&'static ChosenManager>,
+pub struct CloudManagerChoice {
+    /// How the platform chooses the cloud-controller-manager, if the running image is one that it would choose.
+    terms: Option<&'static PlatformCloudManager>,
     is_pinned: bool,
 }
 
-impl CloudManager {
-    /// Finds who chooses the version, in the cluster as it was read. Later in a plan, an image that the platform chose is
-    /// just as far behind.
-    pub(crate) fn of(inventory: &Inventory) -> Self {
-        let Some(terms) = Spec::of(inventory).chosen_manager else {
+impl CloudManagerChoice {
+    /// Finds whether the platform or the cluster's owner chooses the version. It must be called on the cluster as it was
+    /// read: later in a plan, an image that the platform chose is as far behind as a pinned one.
+    pub(crate) fn detect(inventory: &Inventory) -> Self {
+        let Some(terms) = PlatformSpec::that_upgrades_control_plane(inventory).chosen_manager else {
             return Self::default();
         };
         let is_own = |it: &&Instance| {
             let path = it
                 .image
                 .as_deref()
-                .and_then(|image| Reference::parse(image).known_path());
+                .and_then(|image| ImageReference::parse(image).known_path());
             path.is_some_and(|path| terms.images.contains(&path.as_str()))
                 && inventory.details.daemon_set_outside_kube_system(it).is_none()
         };
@@ -203,69 +212,74 @@ impl CloudManager {
     }
 }
 
-/// The terms on which the platform chooses the version of this cluster's cloud-controller-manager, if it does.
-pub(crate) fn terms_of_platform_chosen_cloud_manager(
+/// How the platform chooses the version of this cluster's cloud-controller-manager. `None` if it does not, or the owner has
+/// pinned one.
+pub(crate) fn cloud_manager_chosen_by_platform(
     inventory: &Inventory,
-) -> Option<&'static ChosenManager> {
-    let CloudManager { terms, is_pinned } = inventory.cloud_manager;
+) -> Option<&'static PlatformCloudManager> {
+    let CloudManagerChoice { terms, is_pinned } = inventory.cloud_manager;
     terms.filter(|_| !is_pinned)
 }
 
-/// The terms on which the platform chooses the version of this component, if it does. No step of an upgrade moves one that
-/// the platform chooses.
-pub(crate) fn terms_if_platform_chooses_version(
+/// How the platform chooses the version of this component, if that is a cloud-controller-manager whose version it chooses.
+/// No step of a plan upgrades such a component.
+pub(crate) fn as_platform_chosen_cloud_manager(
     component: Component,
     inventory: &Inventory,
-) -> Option<&'static ChosenManager> {
-    (component == Component::CloudControllerManager)
-        .then(|| terms_of_platform_chosen_cloud_manager(inventory))?
+) -> Option<&'static PlatformCloudManager> {
+    (component == Component::CloudControllerManager).then(|| cloud_manager_chosen_by_platform(inventory))?
 }
 
 /// Whether the platform that the cluster runs on, or the one that upgrades it, chooses the images of its nodes.
-pub(crate) fn picks_image(inventory: &Inventory) -> bool {
+pub(crate) fn platform_chooses_node_image(inventory: &Inventory) -> bool {
     let distribution = inventory.distribution.as_ref();
-    distribution.is_some_and(|it| it.platform.spec().picks_image) || Spec::of(inventory).picks_image
+    distribution.is_some_and(|it| it.platform.spec().picks_image)
+        || PlatformSpec::that_upgrades_control_plane(inventory).picks_image
 }
 
 /// Whether a control-plane machine of the next minor joins only while all nodes run one version, as on Cluster API with
 /// Canonical Kubernetes.
 pub(crate) fn needs_uniform_nodes_to_join_host(inventory: &Inventory) -> bool {
-    *Spec::of(inventory) == cluster_api::SPEC
+    *PlatformSpec::that_upgrades_control_plane(inventory) == cluster_api::SPEC
         && inventory
             .nodes
             .iter()
             .any(|node| node.label(CANONICAL_ROLE).is_some())
 }
 
-/// The checks before an upgrade for products that the cluster shows, and that have no [`Spec`] of their own.
-pub(crate) fn product_checks(
+/// The checks before an upgrade for products that the cluster shows, and that have no [`PlatformSpec`] of their own.
+pub(crate) fn checks_for_products_without_spec(
     inventory: &Inventory,
     moves_control_plane: bool,
-) -> impl Iterator<Item = Check> {
+) -> impl Iterator<Item = ChecklistItem> {
     let canonical = (moves_control_plane && needs_uniform_nodes_to_join_host(inventory))
         .then_some(cluster_api::JOINS_ONLY_IF_LEVEL);
     let tke = others::is_tke(inventory).then_some(others::TKE_EVEN_MINORS);
-    canonical.into_iter().chain(tke).map(|text| (Topic::Own, text))
+    canonical
+        .into_iter()
+        .chain(tke)
+        .map(|text| (ChecklistTopic::Own, text))
 }
 
 /// Whether the control plane of this cluster can go back; `None` if its platform is not recognised.
-pub(crate) fn way_back(inventory: &Inventory) -> Option<&'static WayBack> {
+pub(crate) fn control_plane_rollback_terms(inventory: &Inventory) -> Option<&'static WayBack> {
     let of_platform = || inventory.platform.as_ref()?.platform.spec().way_back.as_ref();
-    let spec = Spec::platform_for_advice(inventory);
+    let spec = PlatformSpec::for_runbook(inventory);
     spec.way_back.as_ref().or_else(of_platform)
 }
 
-/// Whether the platform with this [`WayBack::name`] supports the way back that it has, and does not only accept it.
-pub(crate) fn supports_downgrade(name: &str) -> bool {
+/// Whether the platform with this [`WayBack::name`] officially supports its control plane rollback, and does not only
+/// accept it.
+pub(crate) fn supports_downgrade(platform_name: &str) -> bool {
     let mut named = ALL
         .iter()
-        .filter(|spec| spec.way_back.is_some_and(|way| way.name == name));
+        .filter(|spec| spec.way_back.is_some_and(|way| way.name == platform_name));
     named.all(|spec| spec.supports_downgrade)
 }
 
 impl WayBack {
     /// Whether the control plane of this cluster can go back now, as far as the cluster shows.
-    pub(crate) fn is_open(&self, inventory: &Inventory) -> bool {
+    pub(crate) fn allows_rollback_now(&self, inventory: &Inventory) -> bool {
         match self.offered {
             Offered::Yes => true,
             Offered::WhileEmulated => inventory.instances.iter().any(|it| it.emulated.is_some()),

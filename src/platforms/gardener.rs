@@ -1,22 +1,24 @@
 //! The shoot clusters of Gardener.
 
-use super::limits::{Limits, kubelet_limit};
-use super::row::{Row, instruction_row};
-use super::spec::{KubeProxy, MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack};
-use super::upgrader::{BY_HAND, Follows, Group, NodeCondition, Upgrader};
+use super::limits::{PlatformLimits, kubelet_limit};
+use super::row::{TaskTemplate, instruction_template};
+use super::spec::{
+    KubeProxyUpdate, MANAGED, Offered, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, WayBack,
+};
+use super::upgrader::{BY_HAND, FollowsControlPlane, NodeCondition, NodeUpgrader, UpgradeGroup};
 
 const POOL: &str = "worker.gardener.cloud/pool";
 
-pub(crate) static SPEC: Spec = Spec {
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     name: "gardener",
     title: "Gardener",
-    markers: &[Marker::Labels(&[POOL])],
+    markers: &[PlatformMarker::Labels(&[POOL])],
     pools: &[
         PoolLabel::Pool(POOL),
         PoolLabel::Pool("worker.garden.sapcloud.io/group"),
     ],
     control_plane: &UPGRADE,
-    kube_proxy: KubeProxy::WithPool,
+    kube_proxy: KubeProxyUpdate::WithPool,
     upgraders: &[&WORKER_POOLS],
     release_notes: Some(ReleaseNotes {
         of: "Gardener",
@@ -32,20 +34,20 @@ pub(crate) static SPEC: Spec = Spec {
     ..MANAGED
 };
 
-pub(super) const LIMITS: Limits = Limits {
+pub(super) const LIMITS: PlatformLimits = PlatformLimits {
     name: "gardener",
     title: "Gardener",
     source: "https://github.com/gardener/gardener/blob/master/pkg/api/core/validation/shoot.go",
     date: "2026-08-21",
     note: "the code allows three minors, the documentation still two: the stricter is not confirmed",
-    rows: &[kubelet_limit(2, "https://github.com/gardener/gardener/blob/master/docs/usage/shoot-operations/worker_pool_k8s_versions.md", "2026-08-21").unconfirmed()],
+    rows: &[kubelet_limit(2, "https://github.com/gardener/gardener/blob/master/docs/usage/shoot-operations/worker_pool_k8s_versions.md", "2026-08-21").with_unconfirmed_source()],
 };
 
-static WORKER_POOLS: Upgrader = Upgrader {
+static WORKER_POOLS: NodeUpgrader = NodeUpgrader {
     name: "Gardener worker pool",
     nodes: &[NodeCondition::Grouped],
-    group: Group::Label(&[POOL]),
-    follows: Follows::IfLevel,
+    group: UpgradeGroup::Label(&[POOL]),
+    follows: FollowsControlPlane::IfLevel,
     patches_in_place: true,
     upgrade: &UPGRADE_POOL,
     if_skipping: Some(IN_PLACE),
@@ -53,7 +55,7 @@ static WORKER_POOLS: Upgrader = Upgrader {
     ..BY_HAND
 };
 
-pub(crate) static UPGRADE: Row = instruction_row(
+pub(crate) static UPGRADE: TaskTemplate = instruction_template(
     "https://gardener.cloud/docs/gardener/shoot-operations/shoot_updates/",
     "# In the garden cluster, set `spec.kubernetes.version` of the Shoot to {a-version}, and wait until its last operation has succeeded.
 {wait}",
@@ -61,7 +63,7 @@ pub(crate) static UPGRADE: Row = instruction_row(
 
 pub(crate) const POOLS_FOLLOW: &str = "# A worker pool without a version of its own follows at once. If one of the pools named above has its own `kubernetes.version`, raise it to that version in the same edit: it then follows at once too.";
 
-pub(crate) static UPGRADE_POOL: Row = instruction_row(
+pub(crate) static UPGRADE_POOL: TaskTemplate = instruction_template(
     "https://gardener.cloud/docs/gardener/shoot-operations/worker_pool_k8s_versions/",
     "# In the Shoot, set `kubernetes.version` of worker pool `{group}` to {a-version}. Change only that field: the pool's kubelet settings are beside it.
 # {unless:patch}Gardener replaces the pool's nodes and its kube-proxy together.

@@ -3,11 +3,11 @@
 use std::ops::RangeInclusive;
 
 use super::row::Tested::Shell;
-use super::row::{MinorNote, Purpose, Reach, Row, command_row, instruction_row};
-use super::spec::{EVERY_MINOR, KubeProxy, SELF_MANAGED, Spec};
-use super::upgrader::{BY_HAND, NodeCondition, Upgrader};
+use super::row::{MinorNote, TaskPurpose, TaskScope, TaskTemplate, command_template, instruction_template};
+use super::spec::{EVERY_MINOR, KubeProxyUpdate, PlatformSpec, SELF_MANAGED};
+use super::upgrader::{BY_HAND, NodeCondition, NodeUpgrader};
 
-pub(crate) static UNKNOWN: Spec = Spec {
+pub(crate) static UNKNOWN: PlatformSpec = PlatformSpec {
     notes: &[
         (
             EVERY_MINOR,
@@ -16,19 +16,19 @@ pub(crate) static UNKNOWN: Spec = Spec {
         ETCD_3_6,
         ETCD_3_7,
     ],
-    kube_proxy: KubeProxy::Image,
+    kube_proxy: KubeProxyUpdate::Image,
     upgraders: &[&WINDOWS_HOSTS],
     ..SELF_MANAGED
 };
 
-pub(crate) static HOSTS: Upgrader = Upgrader {
+pub(crate) static HOSTS: NodeUpgrader = NodeUpgrader {
     is_unknown: true,
     ..BY_HAND
 };
 
-/// Windows hosts that the operator upgrades. The row is kubeadm's, so this upgrader is only for a cluster that may be of
-/// kubeadm.
-pub(super) static WINDOWS_HOSTS: Upgrader = Upgrader {
+/// Windows nodes that the operator upgrades one by one. The procedure is kubeadm's, so this is only for a cluster that
+/// kubeadm may have installed.
+pub(super) static WINDOWS_HOSTS: NodeUpgrader = NodeUpgrader {
     name: "Windows host",
     nodes: &[NodeCondition::Windows],
     upgrade: &WINDOWS,
@@ -55,62 +55,62 @@ pub(crate) const SKEW_POLICY: &str = "https://kubernetes.io/releases/version-ske
 const COMPATIBILITY: &str =
     "https://kubernetes.io/docs/concepts/cluster-administration/compatibility-version/";
 
-pub(crate) static CONTROL_PLANE: Row = instruction_row(
+pub(crate) static CONTROL_PLANE: TaskTemplate = instruction_template(
     CLUSTER_UPGRADE,
     "# Upgrade the control plane to {to} with the tool or provider that installed it.
 # If you do it manually, upgrade each kube-apiserver in turn, then kube-controller-manager, kube-scheduler and cloud-controller-manager.
 {wait}",
 );
 
-/// The checkbox with the preflight check, above an instruction that begins a control plane upgrade. A row with a command
-/// for that has `{preflight}` itself.
-pub(crate) static PREFLIGHT: Row = command_row(
+/// The checkbox with the preflight check, above an instruction that begins a control plane upgrade. A template that begins
+/// one with a command has `{preflight}` itself.
+pub(crate) static PREFLIGHT: TaskTemplate = command_template(
     Shell,
     SKEW_POLICY,
     "# **Check that the control plane may move to {minor}.**
 # Go on only if this preflight check says GO.
 {preflight}",
 )
-.for_preview();
+.marked_as_dry_run_or_diff();
 
 pub(crate) const PREFLIGHT_STOPS: &str = "#? **The preflight check says STOP.** Do not start the upgrade. Follow its last lines, or print the runbook again.";
 
 pub(crate) const NO_PREFLIGHT: &str = "# This step has no preflight check, because {why}.";
 
-pub(crate) static COMPONENT: Row = instruction_row(
+pub(crate) static COMPONENT: TaskTemplate = instruction_template(
     CLUSTER_UPGRADE,
     "# Bring {component} to {to} with the tool or provider that installed it, one instance at a time.
 {wait}",
 );
 
 /// Upgrades the cloud-controller-manager after a control plane step that another one follows.
-pub(crate) static CLOUD_MANAGER: Row = instruction_row(
+pub(crate) static CLOUD_MANAGER: TaskTemplate = instruction_template(
     CLUSTER_UPGRADE,
     "# Unless this step has done so, upgrade cloud-controller-manager to its release for {minor} with the tool that installed it. The next control plane upgrade needs that.
 {wait}",
 );
 
 /// Upgrades the cloud-controller-manager after the last control plane step, if it may also stay where it is.
-pub(crate) static CLOUD_MANAGER_LAST: Row = instruction_row(
+pub(crate) static CLOUD_MANAGER_LAST: TaskTemplate = instruction_template(
     CLUSTER_UPGRADE,
     "# Unless this step has done so, upgrade cloud-controller-manager to its release for {minor} with the tool that installed it. If its vendor has none yet, it may stay at {awaited} until the next upgrade.",
 );
 
 /// Upgrades the cloud-controller-manager after the last control plane step, if it would be out of policy where it is.
-pub(crate) static CLOUD_MANAGER_OUT: Row = instruction_row(
+pub(crate) static CLOUD_MANAGER_OUT: TaskTemplate = instruction_template(
     CLUSTER_UPGRADE,
     "# Unless this step has done so, upgrade cloud-controller-manager to its release for {minor} with the tool that installed it. If its vendor has none yet, bring it to {awaited}, where it may stay until the next upgrade.
 {wait}",
 );
 
-pub(crate) static EMULATION: Row = instruction_row(
+pub(crate) static EMULATION: TaskTemplate = instruction_template(
     COMPATIBILITY,
     "# Set `--emulated-version={to}` with the tool that installed the control plane: for each kube-apiserver in turn, then for the other components.
 #! Each one restarts. A newer binary emulates that version until you raise or remove the flag.
 {wait}",
 );
 
-pub(crate) static HOST: Row = command_row(
+pub(crate) static HOST: TaskTemplate = command_template(
     Shell,
     CLUSTER_UPGRADE,
     "# Only when the commands have drained a node and print `Upgrade NODE now`, upgrade its kubelet and any static kube-proxy to {to}. Do that from a second terminal, with the tool that installed them.
@@ -119,13 +119,14 @@ echo Upgrade {node} now.
 {wait} --fail-on-newer
 kubectl uncordon {node}",
 )
-.with_reach(Reach::DrainedHosts);
+.with_scope(TaskScope::DrainedHosts);
 
-/// The ending of [`HOST`] for workers, whose unknown upgrader may replace them.
+/// The lines that follow the commands of [`HOST`] for workers whose upgrade tool is unknown, and so may replace them.
 pub(crate) const OR_REPLACED: &str = "# If your tool or provider replaces nodes, use it instead of the commands above, and then run only these.
 {wait}";
 
-/// [`OR_REPLACED`] for a plan with a rollout list, whose last check refuses a list of names that are gone.
+/// [`OR_REPLACED`] for a plan with `--rollout`. It asks to put the new node names in that list, because the last check
+/// refuses a list of names that are gone.
 pub(crate) const OR_REPLACED_IN_ROLLOUT: &str = "# If your tool or provider replaces nodes, use it instead of the commands above, and then run only these.
 # Put each new node name in the rollout list, also for the last check.
 {wait}";
@@ -133,12 +134,12 @@ pub(crate) const OR_REPLACED_IN_ROLLOUT: &str = "# If your tool or provider repl
 pub(crate) const RENAMED_IN_ROLLOUT: &str =
     "#! Put the name of each new node in the rollout list, also for the last check.";
 
-pub(crate) static WINDOWS: Row = Row {
+pub(crate) static WINDOWS: TaskTemplate = TaskTemplate {
     if_crossing: Some(WINDOWS_FLAG),
     ..DRAIN_AND_UPGRADE_WINDOWS
 };
 
-const DRAIN_AND_UPGRADE_WINDOWS: Row = command_row(
+const DRAIN_AND_UPGRADE_WINDOWS: TaskTemplate = command_template(
     Shell,
     "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-windows-nodes/",
     "# Only when the commands have drained a node and print `Upgrade NODE now`, upgrade it to {to} from a second terminal, in PowerShell.
@@ -148,15 +149,18 @@ echo Upgrade {node} now.
 {wait} --fail-on-newer
 kubectl uncordon {node}",
 )
-.with_reach(Reach::DrainedHosts);
+.with_scope(TaskScope::DrainedHosts);
 
-/// The note for a step of [`WINDOWS`] that reaches this minor. <https://github.com/kubernetes/kubernetes/pull/133779>
+/// The note to remove a kubelet flag that 1.35 refuses, for an upgrade of Windows nodes ([`WINDOWS`]) that reaches that
+/// minor.
+/// <https://github.com/kubernetes/kubernetes/pull/133779>
 const WINDOWS_FLAG: MinorNote = MinorNote::new(
     35,
     "# Before you start the kubelet, remove `--pod-infra-container-image`: 1.35 and later do not start with it. With kubeadm, it is in `kubeadm-flags.env` and `StartKubelet.ps1`.",
 );
 
-/// The instruction for a pool whose image ends. Each platform has its own procedure for it.
+/// The instruction to move a pool to another node image, because its own is not built for the new minor. Each platform has
+/// its own procedure for that.
 pub(super) const NEW_POOL: &str = "# Move this pool's nodes to an image that is built for {to}: theirs is not, so the usual upgrade would fail. Drain each old node before it is removed.
 # If an earlier step has moved them, upgrade their new pool as usual.
 {wait}";
@@ -173,7 +177,7 @@ pub(super) const ETCD_3_7: (RangeInclusive<u16>, &str) = (
     "# If this step upgrades your own etcd from 3.6 to 3.7, first {unless:ready-for-etcd-3.7|upgrade every member to 3.6.11 or newer, and }replace each `--experimental-` flag that you have set for etcd. 3.7 does not start with one.",
 );
 
-pub(crate) static DAEMON_SET: Row = command_row(
+pub(crate) static DAEMON_SET: TaskTemplate = command_template(
     Shell,
     DAEMON_SET_UPDATE,
     "kubectl -n kube-system set image {workload} {container}={repository}:v{tag}
@@ -181,28 +185,28 @@ pub(crate) static DAEMON_SET: Row = command_row(
 kubectl -n kube-system rollout status {workload}",
 );
 
-pub(crate) static KUBE_PROXY_IMAGE: Row = instruction_row(
+pub(crate) static KUBE_PROXY_IMAGE: TaskTemplate = instruction_template(
     DAEMON_SET_UPDATE,
     "# Set the image of these kube-proxy pods to its build for {to}, with the tool that installed them.
 {wait}",
 );
 
-pub(crate) static KUBE_PROXY_OF_PLATFORM: Row = instruction_row(
+pub(crate) static KUBE_PROXY_OF_PLATFORM: TaskTemplate = instruction_template(
     SKEW_POLICY,
     "# {platform} manages this kube-proxy and would undo a change of its image.
 # Upgrade it to {to} in the platform's add-on settings, or ask its support why it stayed behind.
 {wait}",
 );
 
-/// Only waits for something that an earlier command has already moved.
-pub(crate) static ONLY_WAIT: Row = instruction_row(
+/// The task that only waits for an upgrade that an earlier command has already started.
+pub(crate) static ONLY_WAIT: TaskTemplate = instruction_template(
     SKEW_POLICY,
     "#. An earlier command has started this upgrade. Only wait for it.
 {wait}",
 )
-.with_reach(Reach::Nothing);
+.with_scope(TaskScope::Nothing);
 
-pub(crate) static UNFINISHED: Row = instruction_row(
+pub(crate) static UNFINISHED: TaskTemplate = instruction_template(
     SKEW_POLICY,
     "# {platform} upgrades these nodes with the control plane, so its last upgrade has not finished. Find out there what blocks them, and let it finish.
 {wait}",
@@ -236,7 +240,7 @@ pub(crate) const MAY_BE_LOST: &str = "# If this node is permanently lost, skip i
 pub(crate) const GONE_FOR_GOOD: &str = "#! {if:two-members}{if:etcd-pods|etcd has only two members, so}{unless:etcd-pods|With two members of etcd,} the API stops for about a minute whenever one restarts.
 #? **A control plane node is permanently lost.** Remove its etcd member and Node as your platform describes, join a new node, and print the runbook again.{unless:over-three-members| While etcd is left with two members, each restart of one loses quorum: the API stops for about a minute.}";
 
-/// The line of recovery for every step that uses `ssh`.
+/// The advice for an operator who has pressed Ctrl-C, under "If this step fails" in every step that uses `ssh`.
 pub(crate) const CTRL_C: &str =
     "#? **You pressed Ctrl-C.** An `ssh` command may still run on the node. Let it end.";
 
@@ -256,7 +260,7 @@ pub(crate) const LEAVES_CORDONED: &str = "# The commands do not uncordon a node 
 
 const DRAINS: &str = "https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/";
 
-pub(crate) static UNCORDON: Row = command_row(
+pub(crate) static UNCORDON: TaskTemplate = command_template(
     Shell,
     DRAINS,
     "# **Uncordon `{host}`.**
@@ -264,29 +268,29 @@ pub(crate) static UNCORDON: Row = command_row(
 {wait}
 kubectl uncordon {node}",
 )
-.with_reach(Reach::Hosts)
-.with_purpose(Purpose::Uncordon);
+.with_scope(TaskScope::Hosts)
+.with_purpose(TaskPurpose::Uncordon);
 
 /// Uncordons a node whose version was not read. It is an instruction, because no wait could end for such a node.
-pub(crate) static UNCORDON_UNREAD: Row = instruction_row(
+pub(crate) static UNCORDON_UNREAD: TaskTemplate = instruction_template(
     DRAINS,
     "# **Uncordon `{host}`.**
 # It is cordoned, and takes no new pods. When it is Ready, run `kubectl uncordon` for it, unless you cordoned it for another reason.",
 )
-.with_purpose(Purpose::Uncordon);
+.with_purpose(TaskPurpose::Uncordon);
 
-pub(crate) static UNCORDON_MANY: Row = command_row(
+pub(crate) static UNCORDON_MANY: TaskTemplate = command_template(
     Shell,
     DRAINS,
     "# **Uncordon nodes.**
 # Many nodes are cordoned, and take no new pods. This lists them. Run `kubectl uncordon` for each that is Ready, unless you cordoned it for another reason.
 kubectl get nodes --field-selector spec.unschedulable=true",
 )
-.with_purpose(Purpose::Uncordon);
+.with_purpose(TaskPurpose::Uncordon);
 
 pub(crate) const BUT_NOT_TOO_NEW: &str = "# Leave out the workers whose kubelet has a newer minor version than {oldest}: pods may not start there.";
 
-pub(crate) static CORDON_TOO_NEW: Row = instruction_row(
+pub(crate) static CORDON_TOO_NEW: TaskTemplate = instruction_template(
     SKEW_POLICY,
     "# **Cordon the workers that are too new**: {nodes}. Their kubelet is newer than the oldest kube-apiserver, so pods may not start there, even on a Ready node.
 # - Keep each cordoned, even if a drain needs the capacity, unless all workers are too new or you know that new pods start there.
@@ -294,52 +298,52 @@ pub(crate) static CORDON_TOO_NEW: Row = instruction_row(
 # - Uncordon each when it is no longer too new, unless you cordoned it for another reason.",
 );
 
-/// Uncordons the workers that a step has caught up with. The text says when, because the full screen shows it beside the
-/// command of its step.
-pub(crate) static NO_LONGER_TOO_NEW: Row = instruction_row(
+/// Uncordons the workers whose kubelet is no longer newer than the control plane after a step. The text says when, because
+/// the interactive view shows it beside the command of that step.
+pub(crate) static NO_LONGER_TOO_NEW: TaskTemplate = instruction_template(
     SKEW_POLICY,
     "# **Uncordon nodes.**
 # Once every kube-apiserver runs {minor}{unemulated}, workers with that kubelet are no longer too new: {nodes}.
 # Then uncordon each that is Ready, unless you cordoned it for another reason.",
 )
-.with_purpose(Purpose::Uncordon);
+.with_purpose(TaskPurpose::Uncordon);
 
 pub(crate) const NOT_READY: &str =
     "# These nodes are NotReady. Repair or remove them first: a drain may not end.";
 
-pub(crate) static NODES_BACK: Row = instruction_row(
+pub(crate) static NODES_BACK: TaskTemplate = instruction_template(
     SKEW_POLICY,
     "# Downgrade these nodes one at a time: drain a node, then replace it with one that has kubelet {to}.
 {wait}",
 )
-.renaming_nodes();
+.that_replaces_nodes_under_new_names();
 
-pub(crate) static CONTROL_PLANE_NODE_BACK: Row = instruction_row(
+pub(crate) static CONTROL_PLANE_NODE_BACK: TaskTemplate = instruction_template(
     SKEW_POLICY,
     "# Drain this node, install kubelet {to}, restart the kubelet, and uncordon the node.
 # Do not reset or replace it: it may hold etcd's data and the certificates.
 {wait}",
 );
 
-pub(crate) static CONTROL_PLANE_BACK: Row = instruction_row(
+pub(crate) static CONTROL_PLANE_BACK: TaskTemplate = instruction_template(
     COMPATIBILITY,
     "# Set each kube-apiserver back to {to} with the tool that installed it, one at a time. Leave etcd as it is.
 {wait}",
 );
 
-/// An item of the lists before and after the steps, which bring their own text.
-pub(crate) static CHECK: Row = instruction_row(CLUSTER_UPGRADE, "");
+/// The empty template for an item of the checklists before and after the steps. Each item brings its own text.
+pub(crate) static CHECK: TaskTemplate = instruction_template(CLUSTER_UPGRADE, "");
 
 /// Only waits for the platform's kube-proxy after an interrupted control plane step, where no command repeats that step.
-pub(crate) static GOES_ON: Row = instruction_row(
+pub(crate) static GOES_ON: TaskTemplate = instruction_template(
     SKEW_POLICY,
     "# {platform} updates kube-proxy at the end of a control plane upgrade, so only wait. If it stays behind, find out there why that upgrade has not finished.
 {wait}",
 )
-.with_reach(Reach::Nothing);
+.with_scope(TaskScope::Nothing);
 
 /// Upgrades only the older servers, where the command for the whole cluster would downgrade a newer one.
-pub(crate) static OLDER_SERVERS: Row = instruction_row(
+pub(crate) static OLDER_SERVERS: TaskTemplate = instruction_template(
     SKEW_POLICY,
     "# Upgrade only the older control plane nodes to {to}, each by itself. The command of {platform} for the whole cluster would downgrade the part that is newer than {minor}.
 {wait}",
@@ -354,9 +358,9 @@ pub(crate) const WAITS_FOR_PATCH: &str = "# The wait asks for that patch on the 
 
 pub(crate) const NO_PRE_RELEASE: &str = "# This installs the release {tag}, and not the pre-release {typed}.";
 
-/// Asks to plan again, in place of a command that would lower the build of one node, or take the others above the control
-/// plane's.
-pub(crate) static ABOVE_CONTROL_PLANE: Row = Row { asks_to_replan: true, ..instruction_row(
+/// Asks to plan again when one node of a pool has a newer build than the control plane. The usual command would downgrade
+/// that node, or take the others above the control plane.
+pub(crate) static ABOVE_CONTROL_PLANE: TaskTemplate = TaskTemplate { asks_to_replan: true, ..instruction_template(
     SKEW_POLICY,
     "# Plan again with `--target {version}`, which upgrades the control plane first. A node of this pool is newer than the control plane, and a pool has only one version.
 {wait}",
@@ -365,13 +369,13 @@ pub(crate) static ABOVE_CONTROL_PLANE: Row = Row { asks_to_replan: true, ..instr
 pub(crate) const HIGHER_PATCH: &str =
     "# This installs {version}, because {typed} would downgrade what runs {version} already.";
 
-pub(crate) static PRINT_AGAIN: Row = command_row(
+pub(crate) static PRINT_AGAIN: TaskTemplate = command_template(
     Shell,
     CLUSTER_UPGRADE,
     "kubectl skew {question} --allow-reached -o runbook",
 );
 
-pub(crate) static GO_ON: Row = command_row(
+pub(crate) static GO_ON: TaskTemplate = command_template(
     Shell,
     CLUSTER_UPGRADE,
     "# **Verify the patch, and go on.** This waits for all that was patched. It then prints the runbook again, for the nodes of older minor versions that this plan leaves out.
@@ -379,7 +383,7 @@ pub(crate) static GO_ON: Row = command_row(
 kubectl skew {question} --allow-reached -o runbook",
 );
 
-pub(crate) static VERIFY: Row = command_row(
+pub(crate) static VERIFY: TaskTemplate = command_template(
     Shell,
     CLUSTER_UPGRADE,
     "# **Verify the whole cluster.** This checks that no step is left, and that nodes, control plane and kube-proxy run.
@@ -387,4 +391,4 @@ pub(crate) static VERIFY: Row = command_row(
 {wait}
 kubectl skew {question} --verify",
 )
-.with_purpose(Purpose::Verify);
+.with_purpose(TaskPurpose::Verify);

@@ -1,36 +1,40 @@
 //! Google Kubernetes Engine, Standard and Autopilot.
 
-use super::hazards::{Hint, Source};
-use super::limits::{Limits, kubelet_limit};
+use super::hazards::{Source, SourcedHint};
+use super::limits::{PlatformLimits, kubelet_limit};
 use super::row::Tested::Rehearsal;
-use super::row::{Row, Topic, command_row, instruction_row};
-use super::spec::{Asked, MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack};
-use super::upgrader::{AUTOMATIC, BY_HAND, Back, Follows, Group, NodeCondition, Upgrader};
+use super::row::{ChecklistTopic, TaskTemplate, command_template, instruction_template};
+use super::spec::{
+    MANAGED, Offered, OperatorInput, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, WayBack,
+};
+use super::upgrader::{
+    AUTOMATIC, BY_HAND, FollowsControlPlane, NodeCondition, NodeRollback, NodeUpgrader, UpgradeGroup,
+};
 
 /// The label of a node pool. <https://cloud.google.com/kubernetes-engine/docs/concepts/node-pools>
 const POOL: &str = "cloud.google.com/gke-nodepool";
 
-pub(crate) static SPEC: Spec = Spec {
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     name: "gke",
     title: "GKE",
     build: Some("-gke."),
-    markers: &[Marker::Version("-gke."), Marker::Labels(&[POOL])],
+    markers: &[PlatformMarker::Version("-gke."), PlatformMarker::Labels(&[POOL])],
     pools: &[PoolLabel::Group(POOL)],
     control_plane: &UPGRADE,
     notes: &[(33..=u16::MAX, SOAK)],
     emulation: &COMPLETE,
     asks: &[
-        Asked {
+        OperatorInput {
             word: "cluster",
             variable: "CLUSTER",
             meaning: "the name of the GKE cluster",
         },
-        Asked {
+        OperatorInput {
             word: "location",
             variable: "LOCATION",
             meaning: "the region or zone of the cluster",
         },
-        Asked {
+        OperatorInput {
             word: "project",
             variable: "PROJECT",
             meaning: "the Google Cloud project of the cluster",
@@ -38,7 +42,7 @@ pub(crate) static SPEC: Spec = Spec {
     ],
     upgraders: &[&AUTOPILOT, &NODE_POOLS],
     before: &[
-        (Topic::Compatibility, "# Below, the `validVersions` of the cluster's release channel must have the version of each step.{if:several-hops| Otherwise GKE refuses a step, and the earlier ones are final.}
+        (ChecklistTopic::Compatibility, "# Below, the `validVersions` of the cluster's release channel must have the version of each step.{if:several-hops| Otherwise GKE refuses a step, and the earlier ones are final.}
 gcloud container get-server-config --project {project} --location {location}"),
     ],
     release_notes: Some(ReleaseNotes {
@@ -46,7 +50,7 @@ gcloud container get-server-config --project {project} --location {location}"),
         url: "https://cloud.google.com/kubernetes-engine/docs/release-notes",
     }),
     picks_image: true,
-    blocked_drain_hint: Some(Hint {
+    blocked_drain_hint: Some(SourcedHint {
         text: "GKE waits for an hour, and then deletes the pods.",
         source: Source {
             url: "https://github.com/google/skills/blob/main/skills/cloud/gke-upgrades/SKILL.md",
@@ -65,7 +69,7 @@ gcloud container get-server-config --project {project} --location {location}"),
     ..MANAGED
 };
 
-pub(super) const LIMITS: Limits = Limits {
+pub(super) const LIMITS: PlatformLimits = PlatformLimits {
     name: "gke",
     title: "Google Kubernetes Engine",
     source: "https://cloud.google.com/kubernetes-engine/versioning",
@@ -78,20 +82,20 @@ pub(super) const LIMITS: Limits = Limits {
     )],
 };
 
-static NODE_POOLS: Upgrader = Upgrader {
+static NODE_POOLS: NodeUpgrader = NodeUpgrader {
     name: "GKE node pool",
     nodes: &[NodeCondition::Grouped],
-    group: Group::Label(&[POOL]),
+    group: UpgradeGroup::Label(&[POOL]),
     upgrade: &UPGRADE_POOL,
     to_control_plane: Some(&POOL_TO_CONTROL_PLANE),
-    back: Back::By(&POOL_BACK),
+    back: NodeRollback::By(&POOL_BACK),
     before: &[
         (
-            Topic::Owners,
+            ChecklistTopic::Owners,
             "# Use a maintenance exclusion with the scope `no_minor_or_node_upgrades`, or GKE may upgrade node pools between the steps.",
         ),
         (
-            Topic::Drains,
+            ChecklistTopic::Drains,
             "# Do not rely on a PodDisruptionBudget to block an upgrade: after 60 minutes, GKE deletes the pods.",
         ),
     ],
@@ -101,11 +105,11 @@ static NODE_POOLS: Upgrader = Upgrader {
     ..BY_HAND
 };
 
-pub(crate) static AUTOPILOT: Upgrader = Upgrader {
+pub(crate) static AUTOPILOT: NodeUpgrader = NodeUpgrader {
     name: "GKE Autopilot",
     // Only the name of a node shows Autopilot.
     nodes: &[NodeCondition::Named("gk3-")],
-    follows: Follows::Maybe,
+    follows: FollowsControlPlane::Maybe,
     makes_pools: true,
     upgrade: &AWAIT_AUTOPILOT,
     hours: 7 * 24,
@@ -120,7 +124,7 @@ pub(crate) static AUTOPILOT: Upgrader = Upgrader {
 // end of the operation, or show that it failed.
 const UPGRADES: &str = "https://cloud.google.com/kubernetes-engine/docs/how-to/upgrading-a-cluster";
 
-pub(crate) static UPGRADE: Row = command_row(
+pub(crate) static UPGRADE: TaskTemplate = command_template(
     Rehearsal,
     UPGRADES,
     "{preflight}
@@ -130,14 +134,14 @@ gcloud container clusters upgrade {cluster} --project {project} --location {loca
 
 pub(crate) const SOAK: &str = "#! This is final unless you use GKE's two-step upgrade with a soak time (`--control-plane-soak-duration`). Complete that before the wait.";
 
-pub(crate) static COMPLETE: Row = instruction_row(
+pub(crate) static COMPLETE: TaskTemplate = instruction_template(
     UPGRADES,
     "# Complete the two-step upgrade (`complete-control-plane-upgrade` in gcloud), or let its soak time end. After that it is final.
 # If GKE began the upgrade by itself, a maintenance exclusion or window can delay the end of the soak time.
 {wait}",
 );
 
-pub(crate) static UPGRADE_POOL: Row = command_row(
+pub(crate) static UPGRADE_POOL: TaskTemplate = command_template(
     Rehearsal,
     UPGRADES,
     "gcloud container clusters upgrade {cluster} --project {project} --location {location} --node-pool {group} --cluster-version {to} --timeout 86400
@@ -146,7 +150,7 @@ pub(crate) static UPGRADE_POOL: Row = command_row(
 
 /// Upgrades a pool to exactly the control plane's version. It names no version, because `--cluster-version 1.35` means the
 /// highest patch, which may be above that of the control plane.
-static POOL_TO_CONTROL_PLANE: Row = command_row(
+static POOL_TO_CONTROL_PLANE: TaskTemplate = command_template(
     Rehearsal,
     UPGRADES,
     "#! The control plane must run {to} by now: without a version, a pool gets exactly its version.
@@ -154,20 +158,20 @@ gcloud container clusters upgrade {cluster} --project {project} --location {loca
 {wait}",
 );
 
-pub(crate) static AWAIT_AUTOPILOT: Row = instruction_row(
+pub(crate) static AWAIT_AUTOPILOT: TaskTemplate = instruction_template(
     UPGRADES,
     "# Only wait: Autopilot upgrades its nodes in the cluster's maintenance windows, which can take days.
 #? **Autopilot's nodes stay.** Look for a maintenance exclusion.
 {wait}",
 );
 
-pub(crate) static ROLL_BACK: Row = instruction_row(
+pub(crate) static ROLL_BACK: TaskTemplate = instruction_template(
     UPGRADES,
     "# Within the soak time, set the control plane back to the exact {to} version that it ran before the upgrade.
 {wait}",
 );
 
-pub(crate) static POOL_BACK: Row = instruction_row(
+pub(crate) static POOL_BACK: TaskTemplate = instruction_template(
     UPGRADES,
     "# Move the workloads of node pool `{group}` to a pool at {to}, or downgrade the pool if GKE offers that version for it.
 {wait}",

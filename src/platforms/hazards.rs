@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use crate::inventory::os_image::System;
+use crate::inventory::os_image::OperatingSystem;
 
 /// Where a fact is published, and the day on which that was read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -11,76 +11,82 @@ pub(crate) struct Source {
     pub(crate) date: &'static str,
 }
 
-/// A piece of a risk's remedy, with its source.
+/// A piece of text for the advice on how to fix an upgrade risk, with its source.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Hint {
+pub(crate) struct SourcedHint {
     pub(crate) text: &'static str,
     pub(crate) source: Source,
 }
 
 /// A node image that the platform does not offer above a minor.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ImageEnd {
+pub(crate) struct ImageEndOfSupport {
     pub(crate) image: &'static str,
-    pub(crate) shown_by: Image,
-    /// 32 for an image that ends with 1.32.
+    pub(crate) shown_by: ImageMarker,
+    /// The last Kubernetes minor for which the image is offered, such as 32 for 1.32.
     pub(crate) last: u16,
-    /// What the operator does in place of the usual upgrade.
+    /// What the operator does in place of the usual node upgrade, to get past the image's last minor.
     pub(crate) instead: &'static str,
     pub(crate) source: Source,
-    /// What is added to `instead`, if the platform may refuse to take the control plane above `last` while such a node
-    /// exists.
-    pub(crate) stops_control_plane: Option<Hint>,
+    /// A warning that is added to `instead`, if the platform may refuse to upgrade the control plane beyond the minor
+    /// `last` while a node has this image.
+    pub(crate) stops_control_plane: Option<SourcedHint>,
     /// What to do instead for a node that Karpenter has made.
-    pub(crate) for_karpenter: Option<Hint>,
-    /// What to do before the control plane goes above `last`, if Karpenter is known to refuse the image from then on.
-    pub(crate) stops_karpenter: Option<Hint>,
+    pub(crate) for_karpenter: Option<SourcedHint>,
+    /// What to do before the control plane is upgraded beyond the minor `last`, if Karpenter is known to refuse the image
+    /// from then on.
+    pub(crate) stops_karpenter: Option<SourcedHint>,
 }
 
-/// What shows the image of a node.
+/// How to recognise that a node runs a certain image.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Image {
-    /// The operating system, and the first number of its release. The pool must be replaced.
-    System(System, u16),
+pub(crate) enum ImageMarker {
+    /// The node has this operating system, with this first number of its release. To change that, the pool must be
+    /// replaced.
+    System(OperatingSystem, u16),
     /// The label and its value with which a pool is pinned to the image. The pin can be changed.
     Pinned(&'static str, &'static str),
 }
 
-/// The Kubernetes that an operating system supports, if its release 1.N always ends at 1.(N + `offset`).
+/// The newest Kubernetes that an operating system such as Talos supports: its release 1.N supports up to Kubernetes 1.(N +
+/// `offset`).
 pub(crate) struct SystemSupport {
     pub(crate) offset: u16,
-    /// The N for which the support is published. For others it is a guess.
+    /// The releases 1.N of the operating system, as a range of N, for which the supported Kubernetes is published. For
+    /// others it is a guess.
     pub(crate) known: RangeInclusive<u16>,
     pub(crate) source: Source,
 }
 
-/// A minor of etcd that needs a patch of the previous one first.
+/// An upgrade of etcd to its next minor, before which every member must run a certain patch of the previous minor.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct EtcdUpgrade {
     /// The first minor of Kubernetes of which every release has the new minor of etcd.
     pub(crate) from: u16,
-    /// The patch of etcd that must come first.
+    /// The version of etcd that every member must have reached before the upgrade, such as 3.5.26.
     pub(crate) needs: semver::Version,
-    /// What happens if a member lacks that patch.
+    /// What happens in the upgrade if an etcd member is older than the version in `needs`.
     pub(crate) harm: &'static str,
     pub(crate) source: Source,
 }
 
 impl EtcdUpgrade {
-    /// Whether a member of this version runs the previous minor, and not yet the patch.
-    pub(crate) fn is_lacked_by(&self, member_version: &semver::Version) -> bool {
+    /// Whether an etcd member of this version runs the minor before the upgrade, with a lower patch than the upgrade needs.
+    pub(crate) fn needs_newer_patch_than(&self, member_version: &semver::Version) -> bool {
         (member_version.major, member_version.minor) == (self.needs.major, self.needs.minor)
             && *member_version < self.needs
     }
 }
 
-/// How the releases of a distribution that contains etcd go through an [`EtcdUpgrade`].
+/// Which releases of a distribution with a built-in etcd, such as k3s, bring an [`EtcdUpgrade`] and the patch that it
+/// needs.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct EmbeddedEtcd {
     pub(crate) upgrade: &'static EtcdUpgrade,
-    /// The release of the previous Kubernetes minor from which that minor may have the new etcd too.
+    /// If the new etcd was backported to the previous Kubernetes minor: the first release of that minor that may have it.
     pub(crate) backported: Option<&'static str>,
-    /// For each minor its first release with the patch of etcd that must come first. The newest is last.
+    /// For each Kubernetes minor, the distribution's first release with the etcd patch that the upgrade needs. The newest
+    /// is last.
     pub(crate) first: &'static [&'static str],
     /// The source that shows which etcd the distribution's releases have.
     pub(crate) source: Source,

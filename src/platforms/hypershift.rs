@@ -1,16 +1,16 @@
 //! OpenShift with hosted control planes, which includes ROSA and ARO of that kind.
 
-use super::limits::Limits;
-use super::row::{Row, instruction_row};
-use super::spec::{MANAGED, Marker, Offered, PoolLabel, Spec, WayBack};
-use super::upgrader::{BY_HAND, Group, NodeCondition, Upgrader};
+use super::limits::PlatformLimits;
+use super::row::{TaskTemplate, instruction_template};
+use super::spec::{MANAGED, Offered, PlatformMarker, PlatformSpec, PoolLabel, WayBack};
+use super::upgrader::{BY_HAND, NodeCondition, NodeUpgrader, UpgradeGroup};
 
 const POOL: &str = "hypershift.openshift.io/nodePool";
 
-pub(crate) static SPEC: Spec = Spec {
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     name: "hypershift",
     title: "HyperShift",
-    markers: &[Marker::Labels(&[POOL])],
+    markers: &[PlatformMarker::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &UPGRADE,
     upgraders: &[&NODE_POOLS],
@@ -25,7 +25,7 @@ pub(crate) static SPEC: Spec = Spec {
     ..MANAGED
 };
 
-pub(super) const LIMITS: Limits = Limits {
+pub(super) const LIMITS: PlatformLimits = PlatformLimits {
     name: "hypershift",
     title: "OpenShift with hosted control planes",
     source: "https://github.com/openshift/hypershift/blob/main/docs/content/reference/versioning-support.md",
@@ -34,24 +34,24 @@ pub(super) const LIMITS: Limits = Limits {
     rows: &[],
 };
 
-static NODE_POOLS: Upgrader = Upgrader {
+static NODE_POOLS: NodeUpgrader = NodeUpgrader {
     name: "HyperShift node pool",
     nodes: &[NodeCondition::Grouped],
-    group: Group::Label(&[POOL]),
+    group: UpgradeGroup::Label(&[POOL]),
     upgrade: &UPGRADE_POOL,
     ..BY_HAND
 };
 
 const UPGRADES: &str = "https://hypershift.pages.dev/how-to/upgrades/";
 
-pub(crate) static UPGRADE: Row = instruction_row(
+pub(crate) static UPGRADE: TaskTemplate = instruction_template(
     UPGRADES,
     "# In the management cluster, set `spec.release.image` of the HostedCluster to an OpenShift release with Kubernetes {to}, and no later one.
 # Wait until its version history shows the update as Completed. On ROSA or ARO, use the provider's upgrade.
 {wait}",
 );
 
-pub(crate) static UPGRADE_POOL: Row = instruction_row(
+pub(crate) static UPGRADE_POOL: TaskTemplate = instruction_template(
     UPGRADES,
     "# In the management cluster, set `spec.release.image` of NodePool `{group}` to an OpenShift release with Kubernetes {to}, not newer than the HostedCluster's.
 # On ROSA or ARO, use the provider's upgrade of that pool.

@@ -1,17 +1,17 @@
 //! IBM Cloud Kubernetes Service (IKS), and Red Hat OpenShift on IBM Cloud (ROKS).
 
-use super::limits::{Limits, kubelet_limit};
-use super::row::{Row, instruction_row};
-use super::spec::{MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack};
-use super::upgrader::{BY_HAND, Upgrader};
+use super::limits::{PlatformLimits, kubelet_limit};
+use super::row::{TaskTemplate, instruction_template};
+use super::spec::{MANAGED, Offered, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, WayBack};
+use super::upgrader::{BY_HAND, NodeUpgrader};
 
 /// The label of a worker pool. <https://cloud.ibm.com/docs/containers?topic=containers-kubernetes-service-cli>
 const POOL: &str = "ibm-cloud.kubernetes.io/worker-pool-name";
 
-pub(crate) static IKS: Spec = Spec {
+pub(crate) static IKS: PlatformSpec = PlatformSpec {
     name: "iks",
     title: "IKS",
-    markers: &[Marker::Version("+IKS"), Marker::Labels(&[POOL])],
+    markers: &[PlatformMarker::Version("+IKS"), PlatformMarker::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &IKS_MASTER,
     upgraders: &[&IKS_WORKERS],
@@ -29,10 +29,13 @@ pub(crate) static IKS: Spec = Spec {
     ..MANAGED
 };
 
-pub(crate) static ROKS: Spec = Spec {
+pub(crate) static ROKS: PlatformSpec = PlatformSpec {
     name: "roks",
     title: "ROKS",
-    markers: &[Marker::Labels(&[POOL, crate::inventory::labels::OPENSHIFT])],
+    markers: &[PlatformMarker::Labels(&[
+        POOL,
+        crate::inventory::labels::OPENSHIFT,
+    ])],
     pools: &[PoolLabel::Pool(POOL)],
     workers_have_master_role: true,
     control_plane: &ROKS_MASTER,
@@ -51,7 +54,7 @@ pub(crate) static ROKS: Spec = Spec {
     ..MANAGED
 };
 
-pub(super) const IKS_LIMITS: Limits = Limits {
+pub(super) const IKS_LIMITS: PlatformLimits = PlatformLimits {
     name: "iks",
     title: "IBM Cloud Kubernetes Service",
     source: "https://cloud.ibm.com/docs/containers?topic=containers-update",
@@ -64,7 +67,7 @@ pub(super) const IKS_LIMITS: Limits = Limits {
     )],
 };
 
-pub(super) const ROKS_LIMITS: Limits = Limits {
+pub(super) const ROKS_LIMITS: PlatformLimits = PlatformLimits {
     name: "roks",
     title: "Red Hat OpenShift on IBM Cloud",
     source: "https://cloud.ibm.com/docs/openshift?topic=openshift-update-master",
@@ -77,14 +80,14 @@ pub(super) const ROKS_LIMITS: Limits = Limits {
     )],
 };
 
-static IKS_WORKERS: Upgrader = Upgrader {
+static IKS_WORKERS: NodeUpgrader = NodeUpgrader {
     name: "IKS worker",
     takes_latest: true,
     upgrade: &IKS_POOL,
     ..BY_HAND
 };
 
-static ROKS_WORKERS: Upgrader = Upgrader {
+static ROKS_WORKERS: NodeUpgrader = NodeUpgrader {
     name: "ROKS worker",
     takes_latest: true,
     upgrade: &ROKS_POOL,
@@ -95,28 +98,28 @@ const IKS_UPDATE: &str = "https://cloud.ibm.com/docs/containers?topic=containers
 
 const ROKS_UPDATE: &str = "https://cloud.ibm.com/docs/openshift?topic=openshift-update";
 
-pub(crate) static IKS_MASTER: Row = instruction_row(
+pub(crate) static IKS_MASTER: TaskTemplate = instruction_template(
     IKS_UPDATE,
     "# {if:patch}IBM installs patches such as {version} on the master by itself, over several days. Update it manually only if you do not want to wait, or if IBM skips this patch or this cluster.
 # Update the master to {to} with `ibmcloud ks cluster master update`, and wait until its status is Ready.
 {wait}",
 );
 
-pub(crate) static IKS_POOL: Row = instruction_row(
+pub(crate) static IKS_POOL: TaskTemplate = instruction_template(
     IKS_UPDATE,
     "# Drain and update one worker at a time: on VPC with `ibmcloud ks worker replace --update`, on classic infrastructure with `ibmcloud ks worker update`.
 # Workers that are named in one request are replaced together.
 {wait}",
 );
 
-pub(crate) static ROKS_MASTER: Row = instruction_row(
+pub(crate) static ROKS_MASTER: TaskTemplate = instruction_template(
     ROKS_UPDATE,
     "# {if:patch}IBM installs patches such as {version} on the master by itself, over several days. Update it manually only if you do not want to wait, or if IBM skips this patch or this cluster.
 # Update the master to the OpenShift release with Kubernetes {to}, with `ibmcloud oc cluster master update`, and wait until its status is Ready.
 {wait}",
 );
 
-pub(crate) static ROKS_POOL: Row = instruction_row(
+pub(crate) static ROKS_POOL: TaskTemplate = instruction_template(
     ROKS_UPDATE,
     "# Drain and update one worker at a time: on VPC with `ibmcloud oc worker replace --update`, on classic infrastructure with `ibmcloud oc worker update`.
 # A bare-metal worker on VPC takes `ibmcloud oc worker reload` in place of `replace`.

@@ -1,24 +1,28 @@
 //! k0s.
 
 use super::general;
-use super::hazards::{ETCD_3_6, EmbeddedEtcd, Hint, Source};
-use super::limits::{Limits, kubelet_limit};
+use super::hazards::{ETCD_3_6, EmbeddedEtcd, Source, SourcedHint};
+use super::limits::{PlatformLimits, kubelet_limit};
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, MinorNote, Precautions, Procedure, Reach, Row, command_row, instruction_row};
-use super::spec::{
-    Asked, Habits, KubeProxy, Marker, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Spec, WayBack,
+use super::row::{
+    AFTER_BACKUP, MinorNote, Precautions, SpecialProcedure, TaskScope, TaskTemplate, command_template,
+    instruction_template,
 };
-use super::upgrader::{AUTOMATIC, Keeps, LINUX, NodeCondition, Upgrader};
+use super::spec::{
+    KubeProxyUpdate, NO_HABITS, Offered, OperatorInput, PlatformMarker, PlatformSpec, ReleaseNotes,
+    SELF_MANAGED, UpgradeBehaviour, WayBack,
+};
+use super::upgrader::{AUTOMATIC, KeptByUpgrade, LINUX, NodeCondition, NodeUpgrader};
 
-pub(crate) static SPEC: Spec = Spec {
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     name: "k0s",
     title: "k0s",
     build: Some("+k0s."),
-    markers: &[Marker::Version("+k0s"), Marker::Version("-k0s")],
-    procedure: Procedure::K0s,
+    markers: &[PlatformMarker::Version("+k0s"), PlatformMarker::Version("-k0s")],
+    procedure: SpecialProcedure::K0s,
     control_plane: &APPLY,
     notes: &[general::ETCD_3_6],
-    habits: Habits {
+    habits: UpgradeBehaviour {
         kube_proxies: &["kube-proxy", "kube-proxy-windows"],
         one_minor_a_roll: true,
         lag_only_under_way: true,
@@ -26,12 +30,12 @@ pub(crate) static SPEC: Spec = Spec {
         source: "https://docs.k0sproject.io/stable/version-skew-policy/",
         ..NO_HABITS
     },
-    asks: &[Asked {
+    asks: &[OperatorInput {
         word: "k0sctl-config",
         variable: "K0SCTL_CONFIG",
         meaning: "the path of this cluster's `k0sctl.yaml`",
     }],
-    kube_proxy: KubeProxy::All(&UNPIN),
+    kube_proxy: KubeProxyUpdate::All(&UNPIN),
     upgraders: &[&NODES],
     before_any_host: &[
         general::RESTARTS_CONTAINERS,
@@ -40,7 +44,7 @@ pub(crate) static SPEC: Spec = Spec {
     ],
     has_control_nodes: true,
     embedded_etcd: &ETCD,
-    blocked_drain_hint: Some(Hint {
+    blocked_drain_hint: Some(SourcedHint {
         text: "By default k0sctl waits for five minutes, and then fails. Before 0.34, it first upgrades the worker undrained.",
         source: Source {
             url: "https://github.com/k0sproject/k0sctl/blob/main/phase/upgrade_workers.go",
@@ -79,7 +83,7 @@ static ETCD: [EmbeddedEtcd; 1] = [EmbeddedEtcd {
     },
 }];
 
-pub(super) const LIMITS: Limits = Limits {
+pub(super) const LIMITS: PlatformLimits = PlatformLimits {
     name: "k0s",
     title: "k0s",
     source: "https://github.com/k0sproject/k0s/pull/8195",
@@ -92,10 +96,10 @@ pub(super) const LIMITS: Limits = Limits {
     )],
 };
 
-static NODES: Upgrader = Upgrader {
+static NODES: NodeUpgrader = NodeUpgrader {
     name: "k0sctl",
     nodes: &[LINUX, NodeCondition::Built("k0s")],
-    keeps: Keeps::Node,
+    keeps: KeptByUpgrade::Node,
     upgrade: &APPLY,
     stranded: Some(&STRANDED),
     ..AUTOMATIC
@@ -111,7 +115,7 @@ static APPLIES_CONFIGURATION: Precautions = Precautions {
     ..AFTER_BACKUP
 };
 
-static DRY_RUN: Row = command_row(
+static DRY_RUN: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "# **Check what k0sctl will change.**
@@ -119,9 +123,9 @@ static DRY_RUN: Row = command_row(
 # This upgrades nothing. If it shows other changes than the version, update that configuration first.
 k0sctl apply --config {k0sctl-config} --dry-run",
 )
-.for_preview();
+.marked_as_dry_run_or_diff();
 
-pub(crate) static APPLY: Row = command_row(
+pub(crate) static APPLY: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "# With `spec.k0s.version` at {a-release}, k0sctl upgrades every controller, then every worker in its file.
@@ -134,10 +138,10 @@ pub(crate) static APPLY: Row = command_row(
 k0sctl apply --config {k0sctl-config}
 {wait}",
 )
-.with_reach(Reach::AllNodes)
-.with_precautions(&APPLIES_CONFIGURATION).completed_by(Procedure::K0s);
+.with_scope(TaskScope::AllNodes)
+.with_precautions(&APPLIES_CONFIGURATION).with_special_procedure(SpecialProcedure::K0s);
 
-static STRANDED: Row = command_row(
+static STRANDED: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "#! Do not use k0sctl for this step: it installs only the controllers' version, and a k0s worker should not skip a minor version.
@@ -148,9 +152,9 @@ echo Upgrade {node} now.
 {wait} --fail-on-newer
 kubectl uncordon {node}",
 )
-.with_reach(Reach::DrainedHosts);
+.with_scope(TaskScope::DrainedHosts);
 
-pub(crate) static UNPIN: Row = instruction_row(
+pub(crate) static UNPIN: TaskTemplate = instruction_template(
     "https://docs.k0sproject.io/stable/configuration/#specimages",
     "# k0s manages kube-proxy and would undo a change of its image. It stays behind if `spec.images.kubeproxy` in the k0s configuration pins a version, which k0s may have written by itself with dynamic configuration.
 # Set that version to {a-release}. Remove the pin before the next upgrade of the control plane, so that kube-proxy follows it.
@@ -159,8 +163,9 @@ pub(crate) static UNPIN: Row = instruction_row(
 
 pub(crate) const LEFT_OUT: &str = "#! An earlier upgrade has not reached {hosts}. Make sure that your k0sctl configuration lists every controller and worker.";
 
-/// The note for cordoned workers that are too new until this step. In k0sctl's action/apply.go, `UpgradeWorkers` follows
-/// `UpgradeControllers` without a pause.
+/// The note to uncordon workers that were newer than the control plane as soon as the controllers are upgraded, because
+/// k0sctl then drains the other workers. In its action/apply.go, `UpgradeWorkers` follows `UpgradeControllers` without a
+/// pause.
 pub(crate) const DRAINS_AT_ONCE: &str = "# k0sctl drains the other workers as soon as all controllers run {minor}. If their pods need the capacity, uncordon these nodes at that moment, from a second terminal: {too-new}.
 # Leave out each that is not Ready, or that you cordoned for another reason than its version.";
 

@@ -1,27 +1,28 @@
 //! k3s, whose servers run the control plane and a kubelet from one release.
 
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source};
-use super::limits::{Limits, UPSTREAM_ALIKE};
+use super::limits::{PlatformLimits, UPSTREAM_ALIKE};
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, MinorNote, Reach, Row, command_row};
+use super::row::{AFTER_BACKUP, MinorNote, TaskScope, TaskTemplate, command_template};
 use super::spec::{
-    Habits, Loss, Marker, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Spec, Variant, WayBack,
+    LostWhenLagging, NO_HABITS, Offered, PlatformMarker, PlatformSpec, ReleaseNotes, SELF_MANAGED,
+    UpgradeBehaviour, VariantMarker, WayBack,
 };
-use super::upgrader::{BY_HAND, Keeps, LINUX, NodeCondition, Upgrader};
+use super::upgrader::{BY_HAND, KeptByUpgrade, LINUX, NodeCondition, NodeUpgrader};
 use super::{general, rancher};
 
 pub(crate) const BUILD: &str = "+k3s";
 
-pub(crate) static SPEC: Spec = Spec {
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     variants: &[
-        (Variant::Label(rancher::MACHINE), &UNDER_RANCHER),
-        (Variant::Label(rancher::PLANS[0]), &WITH_CONTROLLER),
-        (Variant::Label(rancher::PLANS[1]), &WITH_CONTROLLER),
+        (VariantMarker::Label(rancher::MACHINE), &UNDER_RANCHER),
+        (VariantMarker::Label(rancher::PLANS[0]), &WITH_CONTROLLER),
+        (VariantMarker::Label(rancher::PLANS[1]), &WITH_CONTROLLER),
     ],
     ..PLAIN
 };
 
-static UNDER_RANCHER: Spec = Spec {
+static UNDER_RANCHER: PlatformSpec = PlatformSpec {
     before_minor: &[TRAEFIK],
     before_any_host: PLAIN.before_any_host,
     release_notes: PLAIN.release_notes,
@@ -29,19 +30,19 @@ static UNDER_RANCHER: Spec = Spec {
     ..rancher::SPEC
 };
 
-static WITH_CONTROLLER: Spec = Spec {
+static WITH_CONTROLLER: PlatformSpec = PlatformSpec {
     owner: Some(rancher::UPGRADE_CONTROLLER),
     ..PLAIN
 };
 
-pub(super) const PLAIN: Spec = Spec {
+pub(super) const PLAIN: PlatformSpec = PlatformSpec {
     name: "k3s",
     title: "k3s",
     build: Some(BUILD),
-    markers: &[Marker::Version(BUILD)],
+    markers: &[PlatformMarker::Version(BUILD)],
     servers_take_pods: true,
-    habits: Habits {
-        lagging_workers: Some(Loss::SingleMinors),
+    habits: UpgradeBehaviour {
+        lagging_workers: Some(LostWhenLagging::SingleMinors),
         source: UPGRADES,
         ..NO_HABITS
     },
@@ -102,7 +103,7 @@ static ETCD: [EmbeddedEtcd; 2] = [
     },
 ];
 
-pub(super) const LIMITS: Limits = Limits {
+pub(super) const LIMITS: PlatformLimits = PlatformLimits {
     name: "k3s",
     title: "K3s",
     source: "https://docs.k3s.io/upgrades/manual",
@@ -111,10 +112,10 @@ pub(super) const LIMITS: Limits = Limits {
     rows: &[],
 };
 
-static NODES: Upgrader = Upgrader {
+static NODES: NodeUpgrader = NodeUpgrader {
     name: "k3s host",
     nodes: &[LINUX, NodeCondition::Built(BUILD)],
-    keeps: Keeps::Node,
+    keeps: KeptByUpgrade::Node,
     upgrade: &AGENT,
     server: Some(&SERVER),
     ..BY_HAND
@@ -122,7 +123,7 @@ static NODES: Upgrader = Upgrader {
 
 const UPGRADES: &str = "https://docs.k3s.io/upgrades/manual";
 
-pub(crate) static SERVER: Row = command_row(
+pub(crate) static SERVER: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "#. Do not rerun the installer: it drops every option that you omit.
@@ -130,10 +131,10 @@ pub(crate) static SERVER: Row = command_row(
 ssh {node} sudo systemctl restart k3s
 {wait} --fail-on-newer",
 )
-.with_reach(Reach::Hosts)
+.with_scope(TaskScope::Hosts)
 .with_precautions(&AFTER_BACKUP);
 
-pub(crate) static AGENT: Row = command_row(
+pub(crate) static AGENT: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "#. Do not rerun the installer: it drops every option that you omit.
@@ -143,4 +144,4 @@ ssh {node} sudo systemctl restart k3s-agent
 {wait} --fail-on-newer
 kubectl uncordon {node}",
 )
-.with_reach(Reach::DrainedHosts);
+.with_scope(TaskScope::DrainedHosts);

@@ -1,26 +1,26 @@
 //! Scaleway Kubernetes Kapsule.
 
 use super::row::Tested::Shell;
-use super::row::{Row, command_row, instruction_row};
-use super::spec::{Asked, MANAGED, Marker, Offered, PoolLabel, Spec, WayBack};
-use super::upgrader::{BY_HAND, Group, NodeCondition, Upgrader};
+use super::row::{TaskTemplate, command_template, instruction_template};
+use super::spec::{MANAGED, Offered, OperatorInput, PlatformMarker, PlatformSpec, PoolLabel, WayBack};
+use super::upgrader::{BY_HAND, NodeCondition, NodeUpgrader, UpgradeGroup};
 
 const POOL: &str = "k8s.scaleway.com/pool-name";
 
-pub(super) static SPEC: Spec = Spec {
+pub(super) static SPEC: PlatformSpec = PlatformSpec {
     name: "kapsule",
     title: "Kapsule",
     takes_suffix: false,
-    markers: &[Marker::Labels(&[POOL])],
+    markers: &[PlatformMarker::Labels(&[POOL])],
     pools: &[PoolLabel::Group(POOL)],
     control_plane: &UPGRADE,
     asks: &[
-        Asked {
+        OperatorInput {
             word: "cluster-id",
             variable: "CLUSTER_ID",
             meaning: "the ID of the cluster, which `scw k8s cluster list` shows",
         },
-        Asked {
+        OperatorInput {
             word: "location",
             variable: "REGION",
             meaning: "the region of the cluster, such as `fr-par`",
@@ -38,10 +38,10 @@ pub(super) static SPEC: Spec = Spec {
     ..MANAGED
 };
 
-static NODE_POOLS: Upgrader = Upgrader {
+static NODE_POOLS: NodeUpgrader = NodeUpgrader {
     name: "Kapsule pool",
     nodes: &[NodeCondition::Grouped],
-    group: Group::Label(&[POOL]),
+    group: UpgradeGroup::Label(&[POOL]),
     takes_latest: true,
     upgrade: &UPGRADE_POOL,
     ..BY_HAND
@@ -51,7 +51,7 @@ static NODE_POOLS: Upgrader = Upgrader {
 const UPGRADES: &str =
     "https://www.scaleway.com/en/docs/kubernetes/setup-lifecycle/upgrade-kubernetes-version/";
 
-static UPGRADE: Row = command_row(
+static UPGRADE: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "{preflight}
@@ -60,7 +60,7 @@ scw k8s cluster upgrade {cluster-id} version={version} upgrade-pools=false regio
 scw k8s cluster wait {cluster-id} region={location}",
 );
 
-static UPGRADE_POOL: Row = instruction_row(
+static UPGRADE_POOL: TaskTemplate = instruction_template(
     UPGRADES,
     "# Upgrade pool `{group}` to exactly the version of the cluster, with `scw k8s pool upgrade` and the pool's ID.
 # Data that is stored on its nodes may be lost, and the pool cannot be resized meanwhile.

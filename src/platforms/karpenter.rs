@@ -1,8 +1,10 @@
 //! Karpenter, which makes nodes on several platforms.
 
-use super::row::{Row, Topic, instruction_row};
+use super::row::{ChecklistTopic, TaskTemplate, instruction_template};
 use super::spec::PoolLabel;
-use super::upgrader::{BY_HAND, Back, Follows, NodeCondition, Owner, Upgrader};
+use super::upgrader::{
+    BY_HAND, FollowsControlPlane, MachineOwner, NodeCondition, NodeRollback, NodeUpgrader,
+};
 use crate::inventory::Node;
 
 /// The label of a node pool. <https://karpenter.sh/docs/concepts/nodepools/>
@@ -14,18 +16,18 @@ pub(super) const POOLS: &[PoolLabel] = &[PoolLabel::Foreign(LABELS[0]), PoolLabe
 
 pub(super) const MADE_BY_KARPENTER: &[NodeCondition] = &[NodeCondition::Labelled(&LABELS)];
 
-pub(crate) fn made_node(node: &Node) -> bool {
-    NODES.manages(node, &Owner::default())
+pub(crate) fn is_karpenter_node(node: &Node) -> bool {
+    NODES.manages(node, &MachineOwner::default())
 }
 
-pub(crate) static NODES: Upgrader = Upgrader {
+pub(crate) static NODES: NodeUpgrader = NodeUpgrader {
     name: "Karpenter",
     nodes: MADE_BY_KARPENTER,
     has_one_image: true,
     checks_replace_nodes: true,
-    follows: Follows::Maybe,
+    follows: FollowsControlPlane::Maybe,
     upgrade: &DRIFT,
-    back: Back::By(&DRIFT_BACK),
+    back: NodeRollback::By(&DRIFT_BACK),
     with_control_plane: Some(MAY_FOLLOW),
     as_add_on: Some(
         "# Also check [your release of Karpenter](https://karpenter.sh/docs/upgrading/compatibility/).",
@@ -34,11 +36,11 @@ pub(crate) static NODES: Upgrader = Upgrader {
         "#! Raise a pinned alias to a release with kubelet {to}: a control plane patch changes no image. `@latest` takes that release when it appears. Karpenter then immediately starts to replace the nodes of every pool with that class.",
     ),
     before: &[(
-        Topic::Compatibility,
+        ChecklistTopic::Compatibility,
         "# {unless:keeps-minor}Check that each [pinned alias](https://karpenter.sh/docs/tasks/managing-amis/) in Karpenter's node classes names a release that is built for {if:several-hops|every minor version up to }{minor}. Otherwise Karpenter finds no image, and adds no node. When you raise a pin, Karpenter immediately starts to replace the nodes of that class, so do the drain checks below first. The new pin can stay.",
     )],
     before_back: &[(
-        Topic::Own,
+        ChecklistTopic::Own,
         "# **Keep Karpenter running**: it replaces its nodes in the steps below. Pause only the other tools that create nodes.",
     )],
     afterwards_back: &[
@@ -47,7 +49,7 @@ pub(crate) static NODES: Upgrader = Upgrader {
     ..BY_HAND
 };
 
-pub(crate) static DRIFT: Row = instruction_row(
+pub(crate) static DRIFT: TaskTemplate = instruction_template(
     "https://karpenter.sh/docs/concepts/disruption/#drift",
     "# Karpenter replaces these nodes by itself when their node class selects another image.
 # If the class names a fixed image, point it at one for {to}. An alias follows the control plane's minor version.
@@ -55,7 +57,7 @@ pub(crate) static DRIFT: Row = instruction_row(
 {wait}",
 );
 
-static DRIFT_BACK: Row = instruction_row(
+static DRIFT_BACK: TaskTemplate = instruction_template(
     "https://karpenter.sh/docs/tasks/managing-amis/",
     "# In this pool's Karpenter node class, select an image for {to} by its ID or name: an alias always follows the control plane.
 # Karpenter then replaces the nodes of every pool with that class. A checkbox after the last step restores the alias.

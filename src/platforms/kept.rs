@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use super::eks::FARGATE_NAME;
-use super::hazards::Image;
-use super::spec::Variant;
+use super::hazards::ImageMarker;
+use super::spec::VariantMarker;
 use super::upgrader::NodeCondition;
 use super::{ALL, upgraders};
 
@@ -18,8 +18,8 @@ fn upgrader_conditions() -> impl Iterator<Item = NodeCondition> {
         })
 }
 
-/// The beginning of a node's name, if that shows its upgrader.
-pub(crate) fn kept_name_prefix(name: &str) -> Option<&'static str> {
+/// The prefix of this node name, if it shows which tool upgrades the node. `save --redact` keeps it.
+pub(crate) fn node_name_prefix_kept_by_redaction(name: &str) -> Option<&'static str> {
     static PREFIXES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
         let prefixes = upgrader_conditions().filter_map(|is| match is {
             NodeCondition::Named(prefix) => Some(prefix),
@@ -31,16 +31,17 @@ pub(crate) fn kept_name_prefix(name: &str) -> Option<&'static str> {
     PREFIXES.iter().copied().find(|prefix| name.starts_with(prefix))
 }
 
-/// The ending of the kind of a machine's owner, if that shows its upgrader.
-pub(crate) fn kept_owner_kind(kind: &str) -> Option<&'static str> {
+/// The suffix of this kind of a Cluster API owner, such as `ControlPlane`, if it shows how the node is upgraded.
+/// `save --redact` keeps it.
+pub(crate) fn owner_kind_suffix_kept_by_redaction(kind: &str) -> Option<&'static str> {
     upgrader_conditions().find_map(|is| match is {
         NodeCondition::OwnedBy(endings) => endings.iter().copied().find(|ending| kind.ends_with(ending)),
         _ => None,
     })
 }
 
-/// Whether this value of a label shows an upgrader or an image.
-pub(crate) fn is_kept_value(value: &str) -> bool {
+/// Whether this label value shows how a node is upgraded or which image it has, so that `save --redact` must keep it.
+pub(crate) fn redaction_keeps_label_value(value: &str) -> bool {
     static VALUES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
         let of_upgraders = upgrader_conditions().filter_map(|is| match is {
             NodeCondition::LabelledAs(_, value) => Some(value),
@@ -48,24 +49,24 @@ pub(crate) fn is_kept_value(value: &str) -> bool {
         });
         let ends = ALL.iter().flat_map(|spec| spec.image_ends);
         let of_images = ends.filter_map(|end| match end.shown_by {
-            Image::Pinned(_, value) => Some(value),
-            Image::System(..) => None,
+            ImageMarker::Pinned(_, value) => Some(value),
+            ImageMarker::System(..) => None,
         });
         of_upgraders.chain(of_images).collect()
     });
     VALUES.contains(value)
 }
 
-/// Whether a platform updates a DaemonSet of this name by itself.
-pub(crate) fn is_kept_workload(name: &str) -> bool {
+/// Whether some platform updates a DaemonSet of this name by itself, so that `save --redact` must keep the name.
+pub(crate) fn redaction_keeps_workload_name(name: &str) -> bool {
     ALL.iter().any(|spec| spec.habits.kube_proxies.contains(&name))
 }
 
-/// An argument of kube-apiserver, if it shows a variant of a platform.
-pub(crate) fn kept_argument(argument: &str) -> Option<&'static str> {
+/// This argument of kube-apiserver, if it shows a variant of a platform, such as Kubespray. `save --redact` keeps it.
+pub(crate) fn apiserver_argument_kept_by_redaction(argument: &str) -> Option<&'static str> {
     let mut variants = ALL.iter().flat_map(|spec| spec.variants);
     variants.find_map(|(variant, _)| match *variant {
-        Variant::ApiserverArgument(own) if own == argument => Some(own),
+        VariantMarker::ApiserverArgument(own) if own == argument => Some(own),
         _ => None,
     })
 }

@@ -3,14 +3,16 @@
 use super::hazards::Source;
 use super::karpenter;
 use super::row::Tested::Shell;
-use super::row::{NO_PRECAUTIONS, Precautions, Row, Topic, command_row, instruction_row};
-use super::spec::{
-    Asked, ChosenManager, Ending, KubeProxy, Marker, PoolLabel, ReleaseNotes, SELF_MANAGED, Spec, Variant,
-    undocumented_way_back,
+use super::row::{
+    ChecklistTopic, NO_PRECAUTIONS, Precautions, TaskTemplate, command_template, instruction_template,
 };
-use super::upgrader::{BY_HAND, Follows, Group, NodeCondition, Upgrader};
+use super::spec::{
+    FinalTasks, KubeProxyUpdate, OperatorInput, PlatformCloudManager, PlatformMarker, PlatformSpec,
+    PoolLabel, ReleaseNotes, SELF_MANAGED, VariantMarker, undocumented_rollback,
+};
+use super::upgrader::{BY_HAND, FollowsControlPlane, NodeCondition, NodeUpgrader, UpgradeGroup};
 use crate::inventory::Node;
-use crate::inventory::os_image::System;
+use crate::inventory::os_image::OperatingSystem;
 use crate::inventory::version::Minor;
 
 /// The label of an instance group, the control plane's included. <https://kops.sigs.k8s.io/labels/>
@@ -39,7 +41,7 @@ pub(crate) const DROPS_SYSTEMS: Minor = Minor::new(36);
 /// An operating system that kOps no longer supports from [`DROPS_SYSTEMS`] on.
 pub(crate) struct DroppedSystem {
     pub(crate) name: &'static str,
-    system: System,
+    system: OperatingSystem,
     /// The first number of the system's release, such as 20 for Ubuntu 20.04.
     major: u16,
 }
@@ -47,17 +49,17 @@ pub(crate) struct DroppedSystem {
 pub(crate) const DROPPED_SYSTEMS: [DroppedSystem; 3] = [
     DroppedSystem {
         name: "Amazon Linux 2",
-        system: System::AmazonLinux,
+        system: OperatingSystem::AmazonLinux,
         major: 2,
     },
     DroppedSystem {
         name: "Debian 10",
-        system: System::Debian,
+        system: OperatingSystem::Debian,
         major: 10,
     },
     DroppedSystem {
         name: "Ubuntu 20.04",
-        system: System::Ubuntu,
+        system: OperatingSystem::Ubuntu,
         major: 20,
     },
 ];
@@ -69,7 +71,7 @@ pub(crate) const NOTES_OF_1_36: Source = Source {
 
 /// The name of the node's operating system, if kOps no longer supports it from [`DROPS_SYSTEMS`] on. A node that
 /// already runs that minor has shown that it can.
-pub(crate) fn dropped_system(node: &Node) -> Option<&'static str> {
+pub(crate) fn name_of_os_that_kops_drops(node: &Node) -> Option<&'static str> {
     let image = (node.machine.image).filter(|_| node.kubelet_minor() < Some(DROPS_SYSTEMS))?;
     let mut systems = DROPPED_SYSTEMS.into_iter();
     systems.find_map(|DroppedSystem { name, system, major }| {
@@ -77,28 +79,28 @@ pub(crate) fn dropped_system(node: &Node) -> Option<&'static str> {
     })
 }
 
-pub(crate) static SPEC: Spec = Spec {
-    variants: &[(Variant::Label(karpenter::POOL), &WITH_KARPENTER)],
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
+    variants: &[(VariantMarker::Label(karpenter::POOL), &WITH_KARPENTER)],
     ..PLAIN
 };
 
 /// kOps with nodes of Karpenter. kOps 1.36.0 to 1.36.2 lose Karpenter's nodes in the usual command, and a cluster does not
 /// show which kOps will run.
-static WITH_KARPENTER: Spec = Spec {
+static WITH_KARPENTER: PlatformSpec = PlatformSpec {
     control_plane: &UPGRADE_WITH_KARPENTER,
     ..PLAIN
 };
 
-const PLAIN: Spec = Spec {
+const PLAIN: PlatformSpec = PlatformSpec {
     name: "kops",
     title: "kOps",
-    markers: &[Marker::Labels(&[GROUP]), Marker::ServerLabel(&[CONTROLLER])],
+    markers: &[PlatformMarker::Labels(&[GROUP]), PlatformMarker::ServerLabel(&[CONTROLLER])],
     pools: &[PoolLabel::Pool(GROUP)],
     control_plane: &UPGRADE,
     control_plane_below: Some((STAGED_FROM, &UPGRADE_BEFORE_1_31)),
     notes: &[(34..=34, ETCD_3_6)],
-    kube_proxy: KubeProxy::Image,
-    asks: &[Asked {
+    kube_proxy: KubeProxyUpdate::Image,
+    asks: &[OperatorInput {
         word: "cluster",
         variable: "CLUSTER",
         meaning: "the name of the kOps cluster",
@@ -107,21 +109,21 @@ const PLAIN: Spec = Spec {
     upgraders: &[&INSTANCE_GROUPS, &SERVERS_BY_ROLE, &WORKERS_BY_ROLE],
     karpenter: &KARPENTER_GROUPS,
     before: &[
-        (Topic::Tools, "# `KOPS_STATE_STORE` must name this cluster's state store. For each step, use a kOps of that minor version or newer that still supports it (1.36 takes 1.31 and later).
+        (ChecklistTopic::Tools, "# `KOPS_STATE_STORE` must name this cluster's state store. For each step, use a kOps of that minor version or newer that still supports it (1.36 takes 1.31 and later).
 # If it is newer, read its release notes too. [1.36](https://kops.sigs.k8s.io/releases/1.36-notes/) drops Ubuntu 20.04, Amazon Linux 2 and Debian 10: replaced nodes with such an image do not return."),
-        (Topic::Tools, "# With the kOps that last updated the cluster, `kops update cluster` must show no pending change, except from an interrupted step. The procedure has a section for Terraform."),
+        (ChecklistTopic::Tools, "# With the kOps that last updated the cluster, `kops update cluster` must show no pending change, except from an interrupted step. The procedure has a section for Terraform."),
     ],
     release_notes: Some(ReleaseNotes {
         of: "kOps",
         url: "https://kops.sigs.k8s.io/releases/{to}-notes/",
     }),
-    ending: Some(Ending {
+    ending: Some(FinalTasks {
         reached: &NOTHING_PENDING,
         unfinished: &GROUPS_LEFT,
         finished: &FINISH,
         finished_from: STAGED_FROM,
     }),
-    way_back: Some(undocumented_way_back(
+    way_back: Some(undocumented_rollback(
         "kOps",
         "https://kops.sigs.k8s.io/operations/updates_and_upgrades/",
     )),
@@ -131,7 +133,7 @@ const PLAIN: Spec = Spec {
 /// How kOps chooses the cloud-controller-manager. Each release of kOps has one default image for Azure, and from 1.36.2 one
 /// for AWS. There, kOps 1.34.0 to 1.36.1 follow the control plane up to 1.34. The image for OpenStack follows Kubernetes.
 /// <https://github.com/kubernetes/kops/blob/master/pkg/model/components/awscloudcontrollermanager.go>
-static CLOUD_MANAGER: ChosenManager = ChosenManager {
+static CLOUD_MANAGER: PlatformCloudManager = PlatformCloudManager {
     images: &[
         "provider-aws/cloud-controller-manager",
         "azure-cloud-controller-manager",
@@ -144,39 +146,39 @@ static CLOUD_MANAGER: ChosenManager = ChosenManager {
     if_pinned: "# The image is pinned, so kOps does not change it. Raise `spec.cloudControllerManager.image` with `kops edit cluster`, and apply that with `kops update cluster --yes`.",
 };
 
-static INSTANCE_GROUPS: Upgrader = Upgrader {
+static INSTANCE_GROUPS: NodeUpgrader = NodeUpgrader {
     name: "kOps instance group",
     nodes: &[NodeCondition::Grouped],
-    group: Group::Label(&[GROUP]),
+    group: UpgradeGroup::Label(&[GROUP]),
     takes_latest: true,
     upgrade: &ROLL_GROUP,
     server: Some(&ROLL_GROUP),
     ..BY_HAND
 };
 
-static SERVERS_BY_ROLE: Upgrader = Upgrader {
+static SERVERS_BY_ROLE: NodeUpgrader = NodeUpgrader {
     name: "kOps role control-plane",
     nodes: &[NodeCondition::Labelled(SERVER_ROLES)],
-    group: Group::Role(SERVER_ROLES),
+    group: UpgradeGroup::Role(SERVER_ROLES),
     takes_latest: true,
     upgrade: &ROLL_SERVERS,
     server: Some(&ROLL_SERVERS),
     ..BY_HAND
 };
 
-static WORKERS_BY_ROLE: Upgrader = Upgrader {
+static WORKERS_BY_ROLE: NodeUpgrader = NodeUpgrader {
     name: "kOps role node",
     nodes: &[NodeCondition::Labelled(WORKER_ROLE)],
-    group: Group::Role(WORKER_ROLE),
+    group: UpgradeGroup::Role(WORKER_ROLE),
     takes_latest: true,
     upgrade: &ROLL_WORKERS,
     ..BY_HAND
 };
 
-static KARPENTER_GROUPS: Upgrader = Upgrader {
+static KARPENTER_GROUPS: NodeUpgrader = NodeUpgrader {
     name: "Karpenter on kOps",
     nodes: karpenter::MADE_BY_KARPENTER,
-    follows: Follows::Maybe,
+    follows: FollowsControlPlane::Maybe,
     takes_latest: true,
     upgrade: &DRIFT,
     with_control_plane: Some(
@@ -208,7 +210,7 @@ static IMAGE_FIRST: Precautions = Precautions {
 /// Upgrades the control plane. An update of some groups writes the add-ons as if there were no others, so a full update
 /// must follow. kOps 1.36.3 mends most of that: pull requests 18857, 18860 and 18952 of
 /// <https://github.com/kubernetes/kops>.
-pub(crate) static UPGRADE: Row = command_row(
+pub(crate) static UPGRADE: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "#. {unless:1.37}{unless:dropped-system|**Use kOps 1.36.3 or newer.**}{if:dropped-system|With the new image, use kOps 1.36.3 or newer.} With an older one, the first `kops update` opens SSH past a bastion, and cluster-autoscaler scales nothing until the second.
@@ -224,7 +226,7 @@ kops update cluster {cluster} --yes
 )
 .with_precautions(&IMAGE_FIRST);
 
-static UPGRADE_WITH_KARPENTER: Row = instruction_row(
+static UPGRADE_WITH_KARPENTER: TaskTemplate = instruction_template(
     UPGRADES,
     "# {unless:1.37}{unless:dropped-system|**Use kOps 1.36.3 or newer.**}{if:dropped-system|With the new image, use kOps 1.36.3 or newer.} With an older one, an update of only the control plane opens SSH past a bastion, also within `kops reconcile cluster`.
 # {unless:1.37}With 1.36.0 to 1.36.2, it also deletes the NodePools that kOps made, and Karpenter then terminates their nodes.
@@ -233,14 +235,14 @@ static UPGRADE_WITH_KARPENTER: Row = instruction_row(
 )
 .with_precautions(&IMAGE_FIRST);
 
-static UPGRADE_BEFORE_1_31: Row = instruction_row(
+static UPGRADE_BEFORE_1_31: TaskTemplate = instruction_template(
     UPGRADES,
     "# Set `spec.kubernetesVersion` to {a-version} with `kops edit cluster`, and run `kops update cluster --yes`. From then on new nodes of every instance group start at {to}.
 # At once roll the groups of the control plane, and only those, with `kops rolling-update cluster --instance-group NAME --yes`.
 {wait}",
 );
 
-pub(crate) static ROLL_GROUP: Row = command_row(
+pub(crate) static ROLL_GROUP: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "kops update cluster {cluster} --yes
@@ -249,7 +251,7 @@ kops rolling-update cluster {cluster} --instance-group {group} --yes
 )
 .with_precautions(&IMAGE_FIRST);
 
-static ROLL_SERVERS: Row = command_row(
+static ROLL_SERVERS: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "# This drains and replaces every outdated control plane node, in any instance group{if:excluded|, even excluded ones}.
@@ -260,7 +262,7 @@ kops rolling-update cluster {cluster} --instance-group-roles=control-plane,apise
 )
 .with_precautions(&IMAGE_FIRST);
 
-static ROLL_WORKERS: Row = command_row(
+static ROLL_WORKERS: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "# This drains and replaces every outdated node with the role `node`, in any instance group{if:excluded|, even excluded ones}.
@@ -271,7 +273,7 @@ kops rolling-update cluster {cluster} --instance-group-roles=node --yes
 )
 .with_precautions(&IMAGE_FIRST);
 
-static DRIFT: Row = instruction_row(
+static DRIFT: TaskTemplate = instruction_template(
     "https://kops.sigs.k8s.io/operations/karpenter/",
     "# The user data that `kops update cluster --yes` generates decides the version of these nodes, not their image. From kOps 1.36 that command also updates their node class, so only wait.
 # With an older kOps, copy the group's new `nodeupscript.sh` from the state store into `userData` of the node class. Karpenter then replaces the nodes.
@@ -279,19 +281,19 @@ static DRIFT: Row = instruction_row(
 )
 .with_precautions(&IMAGE_FIRST);
 
-static FINISH: Row = command_row(
+static FINISH: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "# **Remove old revisions** of the cloud resources that the upgrade needed. Use the kOps that last updated the cluster.
 kops update cluster {cluster} --prune --yes",
 );
 
-static GROUPS_LEFT: Row = instruction_row(
+static GROUPS_LEFT: TaskTemplate = instruction_template(
     UPGRADES,
     "# **Expect mixed versions.** New nodes of every instance group now start at the control plane's version. The next `kops rolling-update cluster --yes` replaces the older ones. Do not prune the old revisions of cloud resources until then. `kops reconcile cluster --yes` also replaces the older nodes, and then prunes.",
 );
 
-static NOTHING_PENDING: Row = command_row(
+static NOTHING_PENDING: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "# **Check that kOps has finished.** With the kOps that last updated the cluster, this preview must show no pending change.

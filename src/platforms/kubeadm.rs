@@ -1,50 +1,54 @@
 //! Clusters that kubeadm installed. `advice::kubeadm` orders the hosts and chooses between these rows.
 
-use super::hazards::{Hint, Source};
-use super::limits::{Limits, kubelet_limit};
+use super::hazards::{Source, SourcedHint};
+use super::limits::{PlatformLimits, kubelet_limit};
 use super::row::Tested::{Rehearsal, Shell};
 use super::row::{
-    MinorNote, NO_PRECAUTIONS, Precautions, Procedure, Purpose, Reach, Row, command_row, instruction_row,
+    MinorNote, NO_PRECAUTIONS, Precautions, SpecialProcedure, TaskPurpose, TaskScope, TaskTemplate,
+    command_template, instruction_template,
 };
 use super::spec::{
-    Habits, KubeProxy, Lockstep, Loss, Marker, Offered, SELF_MANAGED, Spec, Variant, WayBack,
-    updates_kube_proxy,
+    KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, PlatformMarker, PlatformSpec, SELF_MANAGED,
+    UpgradeBehaviour, VariantMarker, WayBack, behaviour_that_updates_kube_proxy,
 };
-use super::upgrader::{BY_HAND, Back, LINUX, NodeCondition, Upgrader};
+use super::upgrader::{BY_HAND, LINUX, NodeCondition, NodeRollback, NodeUpgrader};
 use super::{general, kubespray};
 
-pub(crate) static SPEC: Spec = Spec {
-    variants: &[(Variant::ApiserverArgument(kubespray::ARGUMENT), &kubespray::SPEC)],
-    procedure: Procedure::Kubeadm,
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
+    variants: &[(
+        VariantMarker::ApiserverArgument(kubespray::ARGUMENT),
+        &kubespray::SPEC,
+    )],
+    procedure: SpecialProcedure::Kubeadm,
     control_plane_back: Some(&APPLY_BACK),
     component_back: &COMPONENT_BACK,
     ..PLAIN
 };
 
-pub(super) const PLAIN: Spec = Spec {
+pub(super) const PLAIN: PlatformSpec = PlatformSpec {
     name: "kubeadm",
     title: "kubeadm",
     takes_suffix: false,
-    markers: &[Marker::ApiserverAnnotation(
+    markers: &[PlatformMarker::ApiserverAnnotation(
         "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint",
     )],
     only_upgrades: true,
-    habits: Habits {
+    habits: UpgradeBehaviour {
         lockstep: Lockstep::ByDefault,
-        lagging_workers: Some(Loss::InPlaceUpgrade),
+        lagging_workers: Some(LostWhenLagging::InPlaceUpgrade),
         is_finished_by_repeating: true,
-        ..updates_kube_proxy(UPGRADES)
+        ..behaviour_that_updates_kube_proxy(UPGRADES)
     },
-    kube_proxy: KubeProxy::Image,
+    kube_proxy: KubeProxyUpdate::Image,
     upgraders: &[&HOSTS, &general::WINDOWS_HOSTS],
-    static_pods: Some(Hint {
+    static_pods: Some(SourcedHint {
         text: "the manifests in /etc/kubernetes/manifests and 'journalctl -xeu kubelet'",
         source: Source {
             url: UPGRADES,
             date: "2026-12-27",
         },
     }),
-    refuses_cgroup_v1: Some(Hint {
+    refuses_cgroup_v1: Some(SourcedHint {
         text: "set failCgroupV1: false in the ConfigMap kubelet-config, and let kubeadm ignore its preflight check \
                SystemVerification in each upgrade",
         source: Source {
@@ -64,7 +68,7 @@ pub(super) const PLAIN: Spec = Spec {
     ..SELF_MANAGED
 };
 
-pub(super) const LIMITS: Limits = Limits {
+pub(super) const LIMITS: PlatformLimits = PlatformLimits {
     name: "kubeadm",
     title: "kubeadm",
     source: "https://github.com/kubernetes/kubernetes/pull/120825",
@@ -75,16 +79,16 @@ pub(super) const LIMITS: Limits = Limits {
         "https://github.com/kubernetes/kubernetes/pull/120825",
         "2023-10",
     )
-    .on_servers(0..=28)],
+    .for_apiserver_minors(0..=28)],
 };
 
-pub(crate) static HOSTS: Upgrader = Upgrader {
+pub(crate) static HOSTS: NodeUpgrader = NodeUpgrader {
     name: "kubeadm host",
     // A vendor's build of the kubelet does not come from the packages of Kubernetes.
     nodes: &[LINUX, NodeCondition::Upstream],
     upgrade: &WORKER,
-    procedure: Procedure::Kubeadm,
-    back: Back::By(&WORKERS_BACK),
+    procedure: SpecialProcedure::Kubeadm,
+    back: NodeRollback::By(&WORKERS_BACK),
     ..BY_HAND
 };
 
@@ -96,13 +100,13 @@ pub(super) const RECONFIGURING: &str =
 const NODE_UPGRADES: &str =
     "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-linux-nodes/";
 
-/// The words for a `kubeadm upgrade diff` before this minor, which leaves out the manifest of etcd.
+/// The words that say that `kubeadm upgrade diff` leaves out the manifest of etcd, which it does before this minor.
 pub(crate) const LEFT_OUT_OF_DIFF: MinorNote = MinorNote::new(38, ", except etcd's");
 
-/// The preview of manual edits in the manifests. With the version that runs, kubeadm shows only what is not in its
-/// configuration. A newer kubeadm, which an interrupted block leaves behind, would show its own defaults as if they were
-/// edits.
-static DIFF: Row = command_row(
+/// The preview that shows manual edits of the static pod manifests. For the version that runs, `kubeadm upgrade diff` shows
+/// only what is not in kubeadm's configuration. A newer kubeadm, which an interrupted upgrade leaves behind, would show its
+/// own defaults as if they were edits.
+static DIFF: TaskTemplate = command_template(
     Rehearsal,
     RECONFIGURING,
     "# **Save manual edits.**
@@ -111,10 +115,10 @@ static DIFF: Row = command_row(
 echo Manifests of {node}
 ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgrade diff v{running} ;; *) echo Not compared: kubeadm is not {from} ;; esac\"",
 )
-.with_reach(Reach::Hosts)
-.for_preview();
+.with_scope(TaskScope::Hosts)
+.marked_as_dry_run_or_diff();
 
-static DATA_DIRECTORY: Row = command_row(
+static DATA_DIRECTORY: TaskTemplate = command_template(
     Rehearsal,
     RECONFIGURING,
     "# **Check etcd's data directory.**
@@ -122,16 +126,17 @@ static DATA_DIRECTORY: Row = command_row(
 # If it differs, as after a restore, **stop** until `dataDir` has the current data on every control plane node.{unless:etcd-pods| An external etcd is not listed.}
 kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,DATA:.spec.volumes[?(@.name==\"etcd-data\")].hostPath.path'",
 )
-.for_preview();
+.marked_as_dry_run_or_diff();
 
-pub(crate) static SWITCH_REPOSITORY: Row = instruction_row(
+pub(crate) static SWITCH_REPOSITORY: TaskTemplate = instruction_template(
     UPGRADES,
     "# **Switch to the Kubernetes {minor} package repository** on {hosts}.",
 )
-.with_purpose(Purpose::Chore);
+.with_purpose(TaskPurpose::Chore);
 
-static RESTORE_EDITS: Row = instruction_row(UPGRADES, "# **Restore lost edits** to CoreDNS and kube-proxy.")
-    .with_purpose(Purpose::Chore);
+static RESTORE_EDITS: TaskTemplate =
+    instruction_template(UPGRADES, "# **Restore lost edits** to CoreDNS and kube-proxy.")
+        .with_purpose(TaskPurpose::Chore);
 
 /// The line of recovery for an interrupted `kubeadm upgrade`. It is a macro because `concat!` takes no constant.
 macro_rules! interrupted {
@@ -173,7 +178,7 @@ static REWRITES_KUBELET: Precautions = Precautions {
 };
 
 /// Upgrades the first control-plane host. `apply` may be repeated, also on another host.
-pub(crate) static APPLY: Row = command_row(
+pub(crate) static APPLY: TaskTemplate = command_template(
     Rehearsal,
     UPGRADES,
     "#? **`[ERROR CreateJob]`.** Nothing changed: kubeadm's test pod timed out, as just after a kube-apiserver restart. Retry in a minute. If it fails again, read the events of pod `upgrade-health-check-…` in `kube-system`. It needs a schedulable node and the `pause` image.
@@ -182,12 +187,12 @@ ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade apply v{version} --yes
 {wait}",
 )
-.with_reach(Reach::Hosts)
+.with_scope(TaskScope::Hosts)
 .with_precautions(&REWRITES_MANIFESTS);
 
 /// Upgrades each further control-plane host. `kubeadm upgrade node` takes the version from the ConfigMap `kubeadm-config`,
 /// which [`APPLY`] changes only near its end.
-pub(crate) static FOLLOW: Row = command_row(
+pub(crate) static FOLLOW: TaskTemplate = command_template(
     Rehearsal,
     UPGRADES,
     "# Only after `apply` has succeeded.
@@ -195,7 +200,7 @@ ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade node
 {wait}",
 )
-.with_reach(Reach::Hosts)
+.with_scope(TaskScope::Hosts)
 .with_precautions(&REWRITES_MANIFESTS);
 
 pub(crate) const INSTALL_BY_HAND: &str = "# Install kubeadm `{version}` on this node.";
@@ -217,7 +222,7 @@ pub(crate) const REFUSES_WORKERS: &str = "# kubeadm refuses this `apply` while a
 
 pub(crate) const REFUSES_SERVERS: &str = "# kubeadm refuses this `apply` while a control plane node's kubelet is older than {oldest}: {servers}. First drain each, upgrade its kubelet and uncordon it, one node at a time. Then print the runbook again.";
 
-pub(crate) static WORKER: Row = command_row(
+pub(crate) static WORKER: TaskTemplate = command_template(
     Rehearsal,
     NODE_UPGRADES,
     "# {unless:patch}First switch each node to the Kubernetes {minor} package repository.
@@ -229,11 +234,11 @@ ssh {node} 'sudo systemctl daemon-reload && sudo systemctl restart kubelet'
 {wait}
 kubectl uncordon {node}",
 )
-.with_reach(Reach::DrainedHosts)
+.with_scope(TaskScope::DrainedHosts)
 .with_precautions(&REWRITES_KUBELET);
 
 /// Upgrades the kubelet of a control-plane node, on which `kubeadm upgrade` has already run.
-pub(crate) static KUBELET: Row = command_row(
+pub(crate) static KUBELET: TaskTemplate = command_template(
     Rehearsal,
     UPGRADES,
     "kubectl drain {node} --ignore-daemonsets
@@ -242,14 +247,15 @@ ssh {node} 'sudo systemctl daemon-reload && sudo systemctl restart kubelet'
 {wait}
 kubectl uncordon {node}",
 )
-.with_reach(Reach::DrainedHosts);
+.with_scope(TaskScope::DrainedHosts);
 
-/// The note for [`KUBELET`], unless an earlier step has switched the repository.
+/// The note that a control plane node needs the new minor's package repository for its kubelet ([`KUBELET`]), unless an
+/// earlier step has switched it.
 pub(crate) const NEEDS_REPOSITORY: &str =
     "#. {unless:patch}Each control plane node must use the Kubernetes {minor} package repository.";
 
 /// Upgrades a worker with an operating system whose package manager is not known.
-pub(crate) static WORKER_BY_HAND: Row = command_row(
+pub(crate) static WORKER_BY_HAND: TaskTemplate = command_template(
     Shell,
     NODE_UPGRADES,
     "# {unless:patch}First switch each node to the Kubernetes {minor} package repository.
@@ -261,27 +267,27 @@ echo Upgrade {node} now.
 {wait} --fail-on-newer
 kubectl uncordon {node}",
 )
-.with_reach(Reach::DrainedHosts)
+.with_scope(TaskScope::DrainedHosts)
 .with_precautions(&REWRITES_KUBELET);
 
-pub(crate) static JOIN: Row = instruction_row(
+pub(crate) static JOIN: TaskTemplate = instruction_template(
     "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/#version-skew-policy",
     "#! kubeadm upgrades a worker in place only by one minor version, and only to that of the control plane.
 # Replace these nodes, one at a time: join a new node with kubeadm {control-plane} and kubelet {to}, then drain and remove an old one.
 {wait}",
-).renaming_nodes();
+).that_replaces_nodes_under_new_names();
 
 pub(crate) const IN_PLACE: &str = "#! To upgrade them in place, plan with `--lockstep`.";
 
-pub(crate) static JOINED: Row = instruction_row(
+pub(crate) static JOINED: TaskTemplate = instruction_template(
     NODE_UPGRADES,
     "# Print the runbook again to get these commands. An earlier step replaces these nodes, and the new names are not known yet.
 {wait}",
 );
 
-/// The dry run with which a rollback begins, because kubeadm can otherwise refuse only at the last step. The refusals are
-/// those that kubeadm 1.33 gave on a cluster of 1.34.
-pub(crate) static TRY_BACK: Row = command_row(
+/// The dry run with which a rollback begins, because kubeadm can otherwise refuse only at the last step. The reasons for a
+/// refusal that it lists are those that kubeadm 1.33 gave on a cluster of 1.34.
+pub(crate) static TRY_BACK: TaskTemplate = command_template(
     Shell,
     "https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-upgrade/",
     "# **Check that kubeadm accepts the rollback.**
@@ -289,17 +295,17 @@ pub(crate) static TRY_BACK: Row = command_row(
 # Install kubeadm `{version}` on the first control plane node, and run `kubeadm upgrade apply` with `--dry-run`. Downgrade no node while that fails.
 # - It refuses a CoreDNS that is newer than it knows (`CoreDNSUnsupportedPlugins`, `CoreDNSMigration`). If you ignore these two checks, `apply` downgrades the control plane and then fails at CoreDNS.",
 )
-.for_preview();
+.marked_as_dry_run_or_diff();
 
 pub(crate) const TRY_BACK_ON_HOST: &str = "ssh {host} sudo kubeadm upgrade apply v{version} --dry-run";
 
-/// One more refusal of kubeadm, for a rollback to this minor.
+/// The note that kubeadm refuses a rollback to 1.33 on a node without the `cri-socket` annotation.
 pub(crate) const CRI_SOCKET: MinorNote = MinorNote::new(
     33,
     "# - It refuses a node without the annotation `kubeadm.alpha.kubernetes.io/cri-socket`, which kubeadm 1.34 removes. Set it again, to the `containerRuntimeEndpoint` in that node's `/var/lib/kubelet/instance-config.yaml`.",
 );
 
-static APPLY_BACK: Row = instruction_row(
+static APPLY_BACK: TaskTemplate = instruction_template(
     UPGRADES,
     "# With kubeadm `{version}`, run `kubeadm upgrade apply` on one control plane node, and then `kubeadm upgrade node` on the others, one at a time. Give both `--etcd-upgrade=false`: etcd stays as it is.
 # Its certificates are then not renewed until the next upgrade, and the API stops when they expire: see `kubeadm certs check-expiration`.
@@ -311,13 +317,13 @@ static APPLY_BACK: Row = instruction_row(
     ..REWRITES_MANIFESTS
 });
 
-pub(crate) static COMPONENT_BACK: Row = instruction_row(
+pub(crate) static COMPONENT_BACK: TaskTemplate = instruction_template(
     "https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/",
     "# On each control plane node, one at a time, set the image of {component} to {a-version} in its manifest in `/etc/kubernetes/manifests`.
 {wait}",
 );
 
-pub(crate) static WORKERS_BACK: Row = instruction_row(
+pub(crate) static WORKERS_BACK: TaskTemplate = instruction_template(
     NODE_UPGRADES,
     "# One node at a time: drain it, install kubelet {to} from that minor version's package repository, restart the kubelet, and uncordon it.
 {wait}",

@@ -6,64 +6,66 @@
 use super::hazards::{ETCD_3_6, ETCD_3_7, EtcdUpgrade};
 use super::kubeadm::RECONFIGURING;
 use super::row::Tested::Rehearsal;
-use super::row::{MinorNote, Purpose, Row, command_row};
+use super::row::{MinorNote, TaskPurpose, TaskTemplate, command_template};
 use crate::inventory::version::Minor;
 
-/// The step from one minor of etcd to the next.
-pub(crate) struct Step {
+/// An upgrade of etcd to its next minor, as `kubeadm upgrade` carries it out.
+pub(crate) struct KubeadmEtcdUpgrade {
     pub(crate) upgrade: &'static EtcdUpgrade,
-    /// The last minor of kubeadm that is known to start the older etcd.
+    /// The last minor of kubeadm that is known to start the older etcd, if `etcd.local.imageTag` names it.
     last_with_tag: u16,
-    pub(crate) preview: &'static Row,
+    pub(crate) preview: &'static TaskTemplate,
 }
 
-impl Step {
-    /// Whether this kubeadm installs the newer etcd, or a later one.
+impl KubeadmEtcdUpgrade {
+    /// Whether kubeadm of this minor installs the etcd that this upgrade leads to, or a later one. False for `None`.
     pub(crate) fn is_installed_by(&self, kubeadm: Option<Minor>) -> bool {
         kubeadm >= Some(Minor::new(self.upgrade.from))
     }
 
-    /// Whether this kubeadm can start the older etcd.
+    /// Whether kubeadm of this minor is known to start the etcd minor from before this upgrade, if `etcd.local.imageTag`
+    /// names it.
     pub(crate) fn can_keep_older_etcd(&self, kubeadm: Minor) -> bool {
         kubeadm.number() <= self.last_with_tag
     }
 }
 
-pub(crate) static STEPS: [Step; 2] = [
-    Step {
+pub(crate) static STEPS: [KubeadmEtcdUpgrade; 2] = [
+    KubeadmEtcdUpgrade {
         upgrade: &ETCD_3_6,
         // 1.36 always passes `--feature-gates`, which 3.5 lacks: https://github.com/kubernetes/kubernetes/pull/135701
         last_with_tag: 35,
         preview: &BEFORE_ETCD_3_6,
     },
-    Step {
+    KubeadmEtcdUpgrade {
         upgrade: &ETCD_3_7,
         last_with_tag: 37,
         preview: &BEFORE_ETCD_3_7,
     },
 ];
 
-static BEFORE_ETCD_3_6: Row = command_row(
+static BEFORE_ETCD_3_6: TaskTemplate = command_template(
     Rehearsal,
     ETCD_3_6.source.url,
     "# **Check etcd's version.**
 # This step installs etcd 3.6 or newer. Unless every member has run 3.5.26 or newer first, removed members can return, and etcd can lose quorum.
 # If a member below is older{choice}:",
 )
-.for_preview();
+.marked_as_dry_run_or_diff();
 
-static BEFORE_ETCD_3_7: Row = command_row(
+static BEFORE_ETCD_3_7: TaskTemplate = command_template(
     Rehearsal,
     ETCD_3_7.source.url,
     "# **Check etcd's version.**
 # This step installs etcd 3.7, which first needs 3.6.11 or newer on every member. A patch of Kubernetes 1.36 may not bring that.
 # If a member below is older{choice}:",
 )
-.for_preview();
+.marked_as_dry_run_or_diff();
 
 pub(crate) const CHOICE: &str = ", choose one of these";
 
-/// The first of the alternatives for a member that lacks the patch. Only this one ends the risk before the step.
+/// The first way that the runbook offers to patch an etcd member that is too old for etcd's next minor. Only this one ends
+/// the risk before the step.
 pub(crate) const PATCH_BEFORE: &str = "# - Patch etcd before this step: set `etcd.local.imageTag` in the `kubeadm-config` ConfigMap to an image of {etcd} or a later patch. Run `kubeadm upgrade apply` for the running patch of {before} on one control plane node, and `kubeadm upgrade node` on the others, one at a time. Then remove the tag. The warnings above hold for both commands.";
 
 pub(crate) const PATCH_BY_TAG: &str = "# - Patch etcd in this step: first set `etcd.local.imageTag` in the `kubeadm-config` ConfigMap to an image of {etcd} or a later patch. A later checkbox removes the tag.
@@ -71,16 +73,16 @@ pub(crate) const PATCH_BY_TAG: &str = "# - Patch etcd in this step: first set `e
 
 pub(crate) const PATCH_FIRST: &str = "# - Stop here. Upgrade the members to {etcd} as etcd describes, and print the runbook again. kubeadm {minor} may fail to start that etcd, so in this step `etcd.local.imageTag` in the `kubeadm-config` ConfigMap must not name its minor version either.";
 
-pub(crate) static REMOVE_TAG: Row = command_row(
+pub(crate) static REMOVE_TAG: TaskTemplate = command_template(
     Rehearsal,
     RECONFIGURING,
     "# **Remove etcd's image tag.**
 # Once every etcd member below runs {etcd} or newer, remove `etcd.local.imageTag` from the `kubeadm-config` ConfigMap, if it is set.
 # With the tag, etcd gets no update, and kubeadm 1.36 and later cannot start etcd 3.5. Removing it restarts nothing: the next `kubeadm upgrade`, even for a patch, installs kubeadm's own etcd.",
 )
-.with_purpose(Purpose::Chore);
+.with_purpose(TaskPurpose::Chore);
 
-/// The ending of each row in this file, which lists the members of etcd.
+/// The last lines of each etcd checkbox for kubeadm: a command that lists the members of etcd with their images.
 pub(crate) const MEMBERS: &str = "#! {unless:etcd-pods}An external etcd is not listed, and stays as it is.
 kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image'";
 

@@ -2,34 +2,37 @@
 //! play to the workers of a step.
 
 use super::general;
-use super::hazards::{ETCD_3_6, EtcdUpgrade, Hint, Source};
+use super::hazards::{ETCD_3_6, EtcdUpgrade, Source, SourcedHint};
 use super::kubeadm;
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Procedure, Reach, Row, Topic, command_row};
-use super::spec::{Asked, Habits, Lockstep, Spec, undocumented_way_back};
-use super::upgrader::{BY_HAND, Keeps, LINUX, NodeCondition, Upgrader};
+use super::row::{
+    AFTER_BACKUP, ChecklistTopic, NO_PRECAUTIONS, Precautions, SpecialProcedure, TaskScope, TaskTemplate,
+    command_template,
+};
+use super::spec::{Lockstep, OperatorInput, PlatformSpec, UpgradeBehaviour, undocumented_rollback};
+use super::upgrader::{BY_HAND, KeptByUpgrade, LINUX, NodeCondition, NodeUpgrader};
 
 /// The argument that shows Kubespray on a kube-apiserver of kubeadm. Clusters that were built without kubeadm use that
 /// folder too.
 pub(super) const ARGUMENT: &str = "--client-ca-file=/etc/kubernetes/ssl/ca.crt";
 
-pub(crate) static SPEC: Spec = Spec {
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     title: "Kubespray",
     control_plane: &CONTROL_PLANE,
     notes: &[general::ETCD_3_7],
     asks: &[
-        Asked {
+        OperatorInput {
             word: "inventory",
             variable: "INVENTORY",
             meaning: "the absolute path of this cluster's Ansible inventory",
         },
-        Asked {
+        OperatorInput {
             word: "kubespray",
             variable: "KUBESPRAY_{minor}",
             meaning: "the folder of the Kubespray release for {minor}",
         },
     ],
-    habits: Habits {
+    habits: UpgradeBehaviour {
         // Workers must skip no release of Kubespray, and only their play repairs [`KUBE_PROXY_LEFT`].
         lockstep: Lockstep::Needed,
         lagging_workers: None,
@@ -39,11 +42,11 @@ pub(crate) static SPEC: Spec = Spec {
     },
     upgraders: &[&SERVERS, &WORKERS, &general::WINDOWS_HOSTS],
     before: &[(
-        Topic::Tools,
+        ChecklistTopic::Tools,
         "# Each step needs a [Kubespray release](https://github.com/kubernetes-sigs/kubespray/releases) whose `checksums.yml` lists that step's exact patch.
 # Skip no minor release of Kubespray, and read the notes of each.",
     )],
-    refuses_cgroup_v1: Some(Hint {
+    refuses_cgroup_v1: Some(SourcedHint {
         text: "set kubelet_fail_cgroup_v1: false in the inventory, and add SystemVerification to \
                kubeadm_ignore_preflight_errors",
         source: Source {
@@ -51,26 +54,26 @@ pub(crate) static SPEC: Spec = Spec {
             date: "2027-01-05",
         },
     }),
-    blocked_drain_hint: Some(Hint {
+    blocked_drain_hint: Some(SourcedHint {
         text: "By default Kubespray tries a drain four times for six minutes, and then uncordons the node and fails.",
         source: Source {
             url: "https://github.com/kubernetes-sigs/kubespray/blob/master/roles/upgrade/pre_upgrade/defaults/main.yml",
             date: "2027-01-05",
         },
     }),
-    way_back: Some(undocumented_way_back("Kubespray", UPGRADES)),
+    way_back: Some(undocumented_rollback("Kubespray", UPGRADES)),
     supports_downgrade: true,
     upgrades_runtime: true,
     ..kubeadm::PLAIN
 };
 
-/// The minor with which Kubespray brings etcd 3.6, and that upgrade. Kubespray keeps etcd 3.5 one minor longer than
-/// kubeadm: `etcd_supported_versions` in
+/// The Kubernetes minor with which Kubespray brings etcd 3.6, and that upgrade of etcd. Kubespray keeps etcd 3.5 one minor
+/// longer than kubeadm: `etcd_supported_versions` in
 /// <https://github.com/kubernetes-sigs/kubespray/blob/master/roles/kubespray_defaults/vars/main/main.yml>
 pub(crate) static ETCD: (u16, &EtcdUpgrade) = (35, &ETCD_3_6);
 
-/// The note for an etcd that runs as a service, whose version is not seen. Kubespray's role refuses the upgrade:
-/// `roles/etcd/tasks/clean_v2_store.yml`.
+/// The note to check etcd's version by hand, where etcd runs as a service and so does not show it. Kubespray refuses to
+/// upgrade an etcd that is too old: `roles/etcd/tasks/clean_v2_store.yml`.
 pub(crate) const UNSEEN_ETCD: &str = "# With 1.35, Kubespray takes etcd from 3.5 to 3.6. First check that every member runs 3.5.26 or newer. Otherwise the play may stop, or etcd may lose its quorum.";
 
 /// The note that etcd is briefly down: `roles/etcd/tasks/clean_v2_store.yml` stops and starts the service on all hosts at
@@ -83,9 +86,9 @@ pub(crate) const STOPS_ETCD: &str =
 pub(crate) const KUBE_PROXY_LEFT: &str = "# **Run the play for a worker soon**, unless the cluster has an external load balancer.
 # The play for the control plane points kube-proxy at the first control plane node alone, so it gets no updates while that node is down. Only a play with a worker repairs that.";
 
-/// The control plane nodes. They always get the latest version, because a play with a lower one would take the control
-/// plane on them back.
-static SERVERS: Upgrader = Upgrader {
+/// How Kubespray upgrades control plane nodes. They always get the control plane's version, because a playbook run with a
+/// lower one would downgrade the control plane on them.
+static SERVERS: NodeUpgrader = NodeUpgrader {
     name: "Kubespray control plane node",
     nodes: &[NodeCondition::Server],
     takes_latest: true,
@@ -94,7 +97,7 @@ static SERVERS: Upgrader = Upgrader {
     ..IN_PLACE
 };
 
-static WORKERS: Upgrader = Upgrader {
+static WORKERS: NodeUpgrader = NodeUpgrader {
     name: "Kubespray worker",
     nodes: &[LINUX],
     // A lower version would also reach a newer worker that the input lacks.
@@ -103,8 +106,8 @@ static WORKERS: Upgrader = Upgrader {
     ..IN_PLACE
 };
 
-const IN_PLACE: Upgrader = Upgrader {
-    keeps: Keeps::Node,
+const IN_PLACE: NodeUpgrader = NodeUpgrader {
+    keeps: KeptByUpgrade::Node,
     leaves_cordons: true,
     ..BY_HAND
 };
@@ -139,8 +142,8 @@ static REWRITES_KUBELET: Precautions = Precautions {
     ..NO_PRECAUTIONS
 };
 
-/// The text of a row with both playbooks of a limited upgrade. Ansible takes Kubespray's `ansible.cfg` from the working
-/// directory. Only a subshell goes there, so that the files in the flags of `kubectl skew` are still found.
+/// The template text that runs both playbooks of an upgrade with `--limit`. Ansible takes Kubespray's `ansible.cfg` from
+/// the working directory. Only a subshell goes there, so that the files in the flags of `kubectl skew` are still found.
 macro_rules! play {
     ($lead:literal, $limit:literal) => {
         concat!(
@@ -164,20 +167,20 @@ const PLAY_FOR_SERVERS: &str = play!(
     "kube_control_plane:etcd"
 );
 
-static CONTROL_PLANE: Row = command_row(Shell, UPGRADES, PLAY_FOR_SERVERS)
+static CONTROL_PLANE: TaskTemplate = command_template(Shell, UPGRADES, PLAY_FOR_SERVERS)
     .with_precautions(&REWRITES_MANIFESTS)
-    .completed_by(Procedure::ControlPlanePlay);
+    .with_special_procedure(SpecialProcedure::ControlPlanePlay);
 
-static SERVERS_AGAIN: Row = CONTROL_PLANE.with_reach(Reach::AllNodes);
+static SERVERS_AGAIN: TaskTemplate = CONTROL_PLANE.with_scope(TaskScope::AllNodes);
 
-static LIMITED: Row = command_row(Shell, UPGRADES, play!("", "{limit}"))
+static LIMITED: TaskTemplate = command_template(Shell, UPGRADES, play!("", "{limit}"))
     .with_precautions(&REWRITES_KUBELET)
-    .completed_by(Procedure::WorkerPlay);
+    .with_special_procedure(SpecialProcedure::WorkerPlay);
 
 pub(crate) const ALL_WORKERS: &str = "'kube_node:!kube_control_plane:!etcd'";
 
-/// The warning for workers that would skip a release. Each minor release of Kubespray adds one minor of Kubernetes, and
-/// [`UPGRADES`] forbids to skip one.
+/// The warning for workers that would skip a minor release of Kubespray. Each such release adds one minor of Kubernetes,
+/// and its guide ([`UPGRADES`]) forbids skipping one.
 pub(crate) const SKIPS_RELEASE: &str = "# **This play skips a minor release of Kubespray, which is unsupported**, unless the last play for {skipping} ran with this release or the one before.
 # Instead, you can [replace each such worker](https://github.com/kubernetes-sigs/kubespray/blob/master/docs/operations/nodes.md) with `scale.yml` and `remove-node.yml`, and then print the runbook again.";
 

@@ -7,20 +7,20 @@ use crate::inventory::version::Minor;
 
 /// The policy of a platform, which `--policy` accepts.
 #[derive(Debug)]
-pub struct Limits {
+pub struct PlatformLimits {
     pub name: &'static str,
     /// The policy's name in sentences.
     pub title: &'static str,
     pub source: &'static str,
     pub date: &'static str,
-    /// A summary, if the policy is no stricter than upstream's or does not fit into rows.
+    /// A summary of the policy, if it is no stricter than upstream's or cannot be expressed as a list of limits.
     pub note: &'static str,
     /// The limits that are stricter than upstream's.
-    pub rows: &'static [Row],
+    pub rows: &'static [PlatformSkewLimit],
 }
 
 #[derive(Debug)]
-pub struct Row {
+pub struct PlatformSkewLimit {
     pub component: Component,
     pub reference: Component,
     pub older: u16,
@@ -66,23 +66,27 @@ impl ServerMinors {
 
 pub(super) const UPSTREAM_ALIKE: &str = "no stricter than upstream";
 
-/// The limit that a kubelet may be `minors_behind` minors behind every kube-apiserver. `date` is when the source was read or
-/// changed.
-pub(super) const fn kubelet_limit(minors_behind: u16, source: &'static str, date: &'static str) -> Row {
-    Row {
+/// The limit that a kubelet may be `minors_behind` minors behind every kube-apiserver. `source_date` is when the source was
+/// read or changed.
+pub(super) const fn kubelet_limit(
+    minors_behind: u16,
+    source: &'static str,
+    source_date: &'static str,
+) -> PlatformSkewLimit {
+    PlatformSkewLimit {
         component: Component::Kubelet,
         reference: Component::KubeApiserver,
         older: minors_behind,
         server: ServerMinors::All,
         confirmed: true,
         source,
-        date,
+        date: source_date,
     }
 }
 
-impl Row {
+impl PlatformSkewLimit {
     /// Marks a limit whose sources contradict each other. It applies only if `--policy` names the platform.
-    pub(super) const fn unconfirmed(self) -> Self {
+    pub(super) const fn with_unconfirmed_source(self) -> Self {
         Self {
             confirmed: false,
             ..self
@@ -90,7 +94,7 @@ impl Row {
     }
 
     /// Restricts the limit to kube-apiservers of these minors. `36..=u16::MAX` has no end.
-    pub(super) const fn on_servers(self, minors: RangeInclusive<u16>) -> Self {
+    pub(super) const fn for_apiserver_minors(self, minors: RangeInclusive<u16>) -> Self {
         let server = ServerMinors::Every {
             from: Minor::new(*minors.start()),
             to: match *minors.end() {
@@ -103,13 +107,13 @@ impl Row {
         Self { server, ..self }
     }
 
-    /// Restricts the minors of [`Self::on_servers`] to `minor` and every second one after it.
-    pub(super) const fn every_second_from(self, minor: u16) -> Self {
+    /// Restricts the minors of [`Self::for_apiserver_minors`] to `minor` and every second one after it.
+    pub(super) const fn every_second_minor_from(self, minor: u16) -> Self {
         self.every_nth_minor_from(minor, 2)
     }
 
-    /// Restricts the minors of [`Self::on_servers`] to `minor` and every third one after it.
-    pub(super) const fn every_third_from(self, minor: u16) -> Self {
+    /// Restricts the minors of [`Self::for_apiserver_minors`] to `minor` and every third one after it.
+    pub(super) const fn every_third_minor_from(self, minor: u16) -> Self {
         self.every_nth_minor_from(minor, 3)
     }
 

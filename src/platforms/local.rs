@@ -1,9 +1,11 @@
 //! Clusters on a laptop. They run kubeadm or k3s inside, and have its verdict, plan and risks. Only the advice and the way
 //! back are their own, which is why they are not in [`ALL`](super::ALL).
 
-use super::row::{Reach, Row, instruction_row};
-use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, Offered, SELF_MANAGED, Spec, WayBack};
-use super::upgrader::{AUTOMATIC, Keeps, Upgrader};
+use super::row::{TaskScope, TaskTemplate, instruction_template};
+use super::spec::{
+    KubeProxyUpdate, NO_HABITS, Offered, OperatorInput, PlatformSpec, SELF_MANAGED, UpgradeBehaviour, WayBack,
+};
+use super::upgrader::{AUTOMATIC, KeptByUpgrade, NodeUpgrader};
 use super::{general, k3s, kubeadm};
 use crate::inventory::Node;
 
@@ -11,8 +13,8 @@ use crate::inventory::Node;
 /// <https://github.com/kubernetes/minikube/blob/master/pkg/minikube/bootstrapper/kubeadm/kubeadm.go>
 pub(crate) const MINIKUBE_LABELS: [&str; 2] = ["minikube.k8s.io/name", "minikube.k8s.io/version"];
 
-/// The start of `spec.providerID` on a node of kind. Cluster API on Docker runs kind's images with another one.
-/// <https://github.com/kubernetes-sigs/kind/blob/main/pkg/cluster/internal/kubeadm/config.go>
+/// The start of `spec.providerID` on a node of a `kind` cluster. Cluster API on Docker runs the same images with another
+/// prefix. <https://github.com/kubernetes-sigs/kind/blob/main/pkg/cluster/internal/kubeadm/config.go>
 pub(crate) const KIND_PROVIDER: &str = "kind://";
 
 const DOCKER_IMAGE: &str = "Docker Desktop";
@@ -33,9 +35,9 @@ pub(crate) fn laptop_image_marker(text: &str) -> Option<&'static str> {
 
 /// The product that has made a cluster with these nodes, and with the platform `inner_platform`.
 pub(super) fn detect_laptop_product<'a>(
-    inner_platform: &Spec,
+    inner_platform: &PlatformSpec,
     nodes: &(impl Iterator<Item = &'a Node> + Clone),
-) -> Option<&'static Spec> {
+) -> Option<&'static PlatformSpec> {
     let any = |shows: fn(&Node) -> bool| nodes.clone().any(shows);
     // A real cluster can have one node with such an image or name, and must not get the advice to delete it.
     let all = |shows: fn(&Node) -> bool| any(shows) && nodes.clone().all(shows);
@@ -60,26 +62,26 @@ pub(super) fn detect_laptop_product<'a>(
     }
 }
 
-const LOCAL: Spec = Spec {
+const LOCAL: PlatformSpec = PlatformSpec {
     takes_suffix: false,
-    habits: Habits {
+    habits: UpgradeBehaviour {
         sets_one_version: true,
         ..NO_HABITS
     },
     ..SELF_MANAGED
 };
 
-pub(crate) static MINIKUBE: Spec = Spec {
+pub(crate) static MINIKUBE: PlatformSpec = PlatformSpec {
     title: "minikube",
     control_plane: &START,
-    kube_proxy: KubeProxy::ToControlPlane(&START),
-    upgraders: &[&Upgrader {
+    kube_proxy: KubeProxyUpdate::ToControlPlane(&START),
+    upgraders: &[&NodeUpgrader {
         name: "minikube",
-        keeps: Keeps::Node,
+        keeps: KeptByUpgrade::Node,
         upgrade: &START,
         ..AUTOMATIC
     }],
-    asks: &[Asked {
+    asks: &[OperatorInput {
         word: "profile",
         variable: "PROFILE",
         meaning: "the name of this cluster's profile in minikube",
@@ -94,19 +96,19 @@ pub(crate) static MINIKUBE: Spec = Spec {
     ..LOCAL
 };
 
-static START: Row = instruction_row(
+static START: TaskTemplate = instruction_template(
     "https://minikube.sigs.k8s.io/docs/handbook/controls/",
     "# Run `minikube start --kubernetes-version=v{version} --profile {profile}`. It upgrades the control plane and all nodes at once.
 #! If the upgrade fails, minikube resets the cluster without asking. **Everything in the cluster is then lost.**
 {wait}",
 )
-.with_reach(Reach::AllNodes);
+.with_scope(TaskScope::AllNodes);
 
-pub(crate) static KIND: Spec = Spec {
+pub(crate) static KIND: PlatformSpec = PlatformSpec {
     title: "kind",
     control_plane: &CREATE,
-    kube_proxy: KubeProxy::ToControlPlane(&CREATE),
-    upgraders: &[&Upgrader {
+    kube_proxy: KubeProxyUpdate::ToControlPlane(&CREATE),
+    upgraders: &[&NodeUpgrader {
         name: "kind",
         upgrade: &CREATE,
         ..AUTOMATIC
@@ -123,19 +125,19 @@ pub(crate) static KIND: Spec = Spec {
 
 const QUICK_START: &str = "https://kind.sigs.k8s.io/docs/user/quick-start/";
 
-static CREATE: Row = instruction_row(
+static CREATE: TaskTemplate = instruction_template(
     QUICK_START,
     "# kind has no upgrade. Delete the cluster, and recreate it under the same name, with the node image of {a-release} for all nodes. **Everything in the cluster is lost.**
 #! The new cluster may have the target's version at once. Then only the waits are left.
 {wait}",
 )
-.with_reach(Reach::AllNodes);
+.with_scope(TaskScope::AllNodes);
 
-pub(crate) static DOCKER_DESKTOP: Spec = Spec {
+pub(crate) static DOCKER_DESKTOP: PlatformSpec = PlatformSpec {
     title: "Docker Desktop",
     control_plane: &RESET,
-    kube_proxy: KubeProxy::ToControlPlane(&RESET),
-    upgraders: &[&Upgrader {
+    kube_proxy: KubeProxyUpdate::ToControlPlane(&RESET),
+    upgraders: &[&NodeUpgrader {
         name: "Docker Desktop",
         upgrade: &RESET,
         ..AUTOMATIC
@@ -150,29 +152,29 @@ pub(crate) static DOCKER_DESKTOP: Spec = Spec {
     ..LOCAL
 };
 
-static RESET: Row = instruction_row(
+static RESET: TaskTemplate = instruction_template(
     "https://docs.docker.com/desktop/use-desktop/kubernetes/",
     "# Docker Desktop offers no choice of version for this type of cluster. Update Docker Desktop, and check which version of Kubernetes it ships.
 # Only if that is {to} or newer, select Reset cluster in its Kubernetes settings. **Everything in the cluster is lost.**
 #! The new cluster may have the target's version at once. Then only the waits are left.
 {wait}",
 )
-.with_reach(Reach::AllNodes);
+.with_scope(TaskScope::AllNodes);
 
 /// The base of the local products that run k3s. All nodes restart together at the new version, so the notes on single hosts
 /// do not apply.
-const LOCAL_K3S: Spec = Spec {
+const LOCAL_K3S: PlatformSpec = PlatformSpec {
     habits: LOCAL.habits,
     before_minor: &[k3s::TRAEFIK],
     before_any_host: &[],
     ..k3s::PLAIN
 };
 
-pub(crate) static K3D: Spec = Spec {
+pub(crate) static K3D: PlatformSpec = PlatformSpec {
     title: "k3d",
     control_plane: &RECREATE,
-    kube_proxy: KubeProxy::ToControlPlane(&RECREATE),
-    upgraders: &[&Upgrader {
+    kube_proxy: KubeProxyUpdate::ToControlPlane(&RECREATE),
+    upgraders: &[&NodeUpgrader {
         name: "k3d",
         upgrade: &RECREATE,
         ..AUTOMATIC
@@ -187,21 +189,21 @@ pub(crate) static K3D: Spec = Spec {
     ..LOCAL_K3S
 };
 
-static RECREATE: Row = instruction_row(
+static RECREATE: TaskTemplate = instruction_template(
     "https://github.com/k3d-io/k3d/blob/main/docs/usage/commands/k3d_cluster_create.md",
     "# k3d has no upgrade. Delete the cluster, and recreate it under the same name, with the k3s image of {a-release} as `--image`. **Everything in the cluster is lost.**
 #! The new cluster may have the target's version at once. Then only the waits are left.
 {wait}",
 )
-.with_reach(Reach::AllNodes);
+.with_scope(TaskScope::AllNodes);
 
-pub(crate) static RANCHER_DESKTOP: Spec = Spec {
+pub(crate) static RANCHER_DESKTOP: PlatformSpec = PlatformSpec {
     title: "Rancher Desktop",
     control_plane: &CHOOSE,
-    kube_proxy: KubeProxy::ToControlPlane(&CHOOSE),
-    upgraders: &[&Upgrader {
+    kube_proxy: KubeProxyUpdate::ToControlPlane(&CHOOSE),
+    upgraders: &[&NodeUpgrader {
         name: "Rancher Desktop",
-        keeps: Keeps::Node,
+        keeps: KeptByUpgrade::Node,
         upgrade: &CHOOSE,
         ..AUTOMATIC
     }],
@@ -215,9 +217,9 @@ pub(crate) static RANCHER_DESKTOP: Spec = Spec {
     ..LOCAL_K3S
 };
 
-static CHOOSE: Row = instruction_row(
+static CHOOSE: TaskTemplate = instruction_template(
     "https://docs.rancherdesktop.io/ui/preferences/kubernetes",
     "# In the preferences of Rancher Desktop, choose {a-release} as the Kubernetes version. An upgrade keeps the workloads.
 {wait}",
 )
-.with_reach(Reach::AllNodes);
+.with_scope(TaskScope::AllNodes);

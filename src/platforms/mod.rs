@@ -2,8 +2,8 @@
 //! manages its nodes, what its control plane step moves by itself, its commands with their sources, and its way back.
 //!
 //! The files hold constants, in the forms of `spec`, `upgrader`, `row`, `limits` and `hazards`; `general` has what holds on
-//! any platform. Every stage reads from here. A [`Procedure`] names the code in `advice` that a platform needs besides, such
-//! as kubeadm's order of hosts.
+//! any platform. Every stage reads from here. A [`SpecialProcedure`] names the code in `advice` that a platform needs
+//! besides, such as kubeadm's order of hosts.
 
 mod carried;
 mod find;
@@ -43,25 +43,33 @@ pub(crate) mod rancher;
 pub(crate) mod rke2;
 pub(crate) mod talos;
 
-pub(crate) use carried::Carried;
-pub(crate) use find::{CloudManager, Product, Upgraders};
+pub(crate) use carried::AutomaticUpgrades;
+pub(crate) use find::{CloudManagerChoice, DetectedProduct, UpgradersOfNode};
 pub(crate) use find::{
-    habits, needs_uniform_nodes_to_join_host, picks_image, product_checks, terms_if_platform_chooses_version,
-    terms_of_platform_chosen_cloud_manager,
+    as_platform_chosen_cloud_manager, checks_for_products_without_spec, cloud_manager_chosen_by_platform,
+    needs_uniform_nodes_to_join_host, platform_chooses_node_image, upgrade_behaviour,
 };
-pub(crate) use find::{supports_downgrade, way_back};
-pub(crate) use hazards::{EmbeddedEtcd, EtcdUpgrade, Hint, Image, ImageEnd, Source};
-pub(crate) use kept::{is_kept_value, is_kept_workload, kept_argument, kept_name_prefix, kept_owner_kind};
-pub use limits::Limits;
-pub(crate) use limits::{Row as LimitRow, ServerMinors};
-pub(crate) use room::{PodHosts, Room};
+pub(crate) use find::{control_plane_rollback_terms, supports_downgrade};
+pub(crate) use hazards::{EmbeddedEtcd, EtcdUpgrade, ImageEndOfSupport, ImageMarker, Source, SourcedHint};
+pub(crate) use kept::{
+    apiserver_argument_kept_by_redaction, node_name_prefix_kept_by_redaction,
+    owner_kind_suffix_kept_by_redaction, redaction_keeps_label_value, redaction_keeps_workload_name,
+};
+pub use limits::PlatformLimits;
+pub(crate) use limits::{PlatformSkewLimit as LimitRow, ServerMinors};
+pub(crate) use room::{DrainDestinations, UserPodPlacement};
 pub use row::Tested;
-pub(crate) use row::{Check, MinorNote, Precautions, Procedure, Purpose, Reach, Row, Topic};
-pub(crate) use spec::{
-    Asked, ChosenManager, Habits, KubeProxy, Lockstep, Loss, Marker, Offered, PoolLabel, Spec, Variant,
-    WayBack,
+pub(crate) use row::{
+    ChecklistItem, ChecklistTopic, MinorNote, Precautions, SpecialProcedure, TaskPurpose, TaskScope,
+    TaskTemplate,
 };
-pub(crate) use upgrader::{Back, Follows, Group, Keeps, Owner, Upgrader};
+pub(crate) use spec::{
+    KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, OperatorInput, PlatformCloudManager, PlatformMarker,
+    PlatformSpec, PoolLabel, UpgradeBehaviour, VariantMarker, WayBack,
+};
+pub(crate) use upgrader::{
+    FollowsControlPlane, KeptByUpgrade, MachineOwner, NodeRollback, NodeUpgrader, UpgradeGroup,
+};
 
 macro_rules! platforms {
     ($($(#[$doc:meta])* $variant:ident: $spec:path,)+) => {
@@ -81,14 +89,14 @@ macro_rules! platforms {
                 self.spec().name
             }
 
-            pub(crate) const fn spec(self) -> &'static Spec {
+            pub(crate) const fn spec(self) -> &'static PlatformSpec {
                 match self {
                     $(Self::$variant => &$spec,)+
                 }
             }
         }
 
-        pub(crate) static ALL: &[&Spec] = &[$(&$spec),+];
+        pub(crate) static ALL: &[&PlatformSpec] = &[$(&$spec),+];
     };
 }
 
@@ -143,7 +151,7 @@ pub(crate) static POOL_LABELS: &[&[PoolLabel]] = &[
 ];
 
 /// The policies that `--policy` accepts.
-pub const LIMITS: &[Limits] = &[
+pub const LIMITS: &[PlatformLimits] = &[
     k0s::LIMITS,
     k3s::LIMITS,
     rke2::LIMITS,
@@ -161,8 +169,8 @@ pub const LIMITS: &[Limits] = &[
     kubeadm::LIMITS,
 ];
 
-/// The upgraders of all platforms.
-pub(crate) fn upgraders() -> impl Iterator<Item = &'static Upgrader> {
+/// The ways of upgrading nodes that the platforms and their variants have.
+pub(crate) fn upgraders() -> impl Iterator<Item = &'static NodeUpgrader> {
     let variants = ALL.iter().flat_map(|spec| spec.variants).map(|(_, spec)| spec);
     ALL.iter().chain(variants).flat_map(|spec| spec.all_upgraders())
 }

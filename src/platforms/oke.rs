@@ -1,10 +1,10 @@
 //! Oracle Kubernetes Engine.
 
 use super::hazards::Source;
-use super::limits::{Limits, UPSTREAM_ALIKE};
-use super::row::{Row, instruction_row};
-use super::spec::{MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack};
-use super::upgrader::{BY_HAND, Group, NodeCondition, Upgrader};
+use super::limits::{PlatformLimits, UPSTREAM_ALIKE};
+use super::row::{TaskTemplate, instruction_template};
+use super::spec::{MANAGED, Offered, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, WayBack};
+use super::upgrader::{BY_HAND, NodeCondition, NodeUpgrader, UpgradeGroup};
 use crate::inventory::Node;
 
 /// The annotation with the identifier of a node pool, which OKE itself sets.
@@ -17,14 +17,14 @@ const POOL: [&str; 3] = [
     "name.oci.oraclecloud.com/node.pool",
 ];
 
-pub(crate) static SPEC: Spec = Spec {
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     name: "oke",
     title: "OKE",
     markers: &[
-        Marker::Labels(&[POOL[0]]),
-        Marker::Labels(&[POOL[1]]),
-        Marker::Labels(&[POOL[2]]),
-        Marker::Annotation {
+        PlatformMarker::Labels(&[POOL[0]]),
+        PlatformMarker::Labels(&[POOL[1]]),
+        PlatformMarker::Labels(&[POOL[2]]),
+        PlatformMarker::Annotation {
             key: POOL_ID,
             unless: None,
         },
@@ -54,7 +54,7 @@ pub(crate) static SPEC: Spec = Spec {
     ..MANAGED
 };
 
-pub(super) const LIMITS: Limits = Limits {
+pub(super) const LIMITS: PlatformLimits = PlatformLimits {
     name: "oke",
     title: "Oracle Kubernetes Engine",
     source: "https://docs.oracle.com/en-us/iaas/Content/ContEng/Concepts/contengupgradeoverview.htm",
@@ -63,28 +63,29 @@ pub(super) const LIMITS: Limits = Limits {
     rows: &[],
 };
 
-static NODE_POOLS: Upgrader = Upgrader {
+static NODE_POOLS: NodeUpgrader = NodeUpgrader {
     name: "OKE node pool",
     nodes: &[NodeCondition::Grouped],
-    group: Group::Owner,
+    group: UpgradeGroup::Owner,
     upgrade: &UPGRADE_POOL,
     ..BY_HAND
 };
 
-/// Whether the node has the CRI-O of Oracle's image, which its user cannot choose. A role alone shows no node pool.
+/// Whether the node is in an OKE node pool, and so has the CRI-O of Oracle's image, which its user cannot choose. A role
+/// label alone shows no node pool.
 pub(crate) fn is_in_node_pool(node: &Node) -> bool {
     let shows_pool = || node.machine.owner.name.is_some() || POOL.iter().any(|key| node.label(key).is_some());
     *node.upgraders.own == NODE_POOLS && shows_pool()
 }
 
-pub(crate) static UPGRADE: Row = instruction_row(
+pub(crate) static UPGRADE: TaskTemplate = instruction_template(
     "https://docs.oracle.com/en-us/iaas/Content/ContEng/Tasks/contengupgradingk8smasternode.htm",
     "# Upgrade the OKE cluster to {a-version}, in the console or with `oci ce cluster update`. Wait until its work request has succeeded.
 # If the cluster has virtual nodes, this upgrades them too, and evicts each of their pods.
 {wait}",
 );
 
-pub(crate) static UPGRADE_POOL: Row = instruction_row(
+pub(crate) static UPGRADE_POOL: TaskTemplate = instruction_template(
     "https://docs.oracle.com/en-us/iaas/Content/ContEng/Tasks/contengupgradingk8sworkernode.htm",
     "# Give node pool `{group}` {a-version} and, in the same edit, an OKE image of that version.
 # Then cycle its nodes. Only enhanced clusters can cycle; on a basic one, drain and replace each node.

@@ -1,6 +1,6 @@
 //! Platforms of which only a pool label, a limit or a warning is known. Their clusters get the general instructions.
 
-use super::limits::{Limits, kubelet_limit};
+use super::limits::{PlatformLimits, kubelet_limit};
 use super::spec::PoolLabel;
 use crate::inventory::Inventory;
 
@@ -25,7 +25,7 @@ pub(super) const CLOUD_POOLS: &[PoolLabel] = &[
 /// <https://github.com/kubernetes/autoscaler/tree/master/cluster-autoscaler/cloudprovider/hetzner>
 pub(super) const AUTOSCALER_POOLS: &[PoolLabel] = &[PoolLabel::Pool("hcloud/node-group")];
 
-pub(super) const KUBEONE_LIMITS: Limits = Limits {
+pub(super) const KUBEONE_LIMITS: PlatformLimits = PlatformLimits {
     name: "kubeone",
     title: "KubeOne",
     source: "https://github.com/kubermatic/kubeone/issues/3010",
@@ -36,7 +36,7 @@ pub(super) const KUBEONE_LIMITS: Limits = Limits {
         "https://github.com/kubermatic/kubeone/issues/3010",
         "2024-01-14",
     )
-    .unconfirmed()],
+    .with_unconfirmed_source()],
 };
 
 pub(crate) const TKE_BUILD: &str = "-tke.";

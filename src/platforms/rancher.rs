@@ -1,16 +1,16 @@
 //! Clusters of k3s or RKE2 that Rancher has provisioned, and Harvester, which is built on it.
 
 use super::general;
-use super::row::{Row, instruction_row};
-use super::spec::{PoolLabel, ReleaseNotes, SELF_MANAGED, Spec};
-use super::upgrader::{AUTOMATIC, Keeps, Upgrader};
+use super::row::{TaskTemplate, instruction_template};
+use super::spec::{PlatformSpec, PoolLabel, ReleaseNotes, SELF_MANAGED};
+use super::upgrader::{AUTOMATIC, KeptByUpgrade, NodeUpgrader};
 
 /// The label of the machines that Rancher has provisioned.
 pub(super) const MACHINE: &str = "rke.cattle.io/machine";
 /// The label of the hosts of Harvester.
 pub(super) const HARVESTER_HOST: &str = "harvesterhci.io/managed";
 
-pub(super) static SPEC: Spec = Spec {
+pub(super) static SPEC: PlatformSpec = PlatformSpec {
     title: "Rancher",
     // https://ranchermanager.docs.rancher.com/
     pools: &[PoolLabel::Pool("rke.cattle.io/rke-machine-pool-name")],
@@ -20,7 +20,7 @@ pub(super) static SPEC: Spec = Spec {
     ..SELF_MANAGED
 };
 
-pub(super) static HARVESTER: Spec = Spec {
+pub(super) static HARVESTER: PlatformSpec = PlatformSpec {
     title: "Harvester",
     control_plane: &UPGRADE_HARVESTER,
     picks_release: true,
@@ -32,9 +32,9 @@ pub(super) static HARVESTER: Spec = Spec {
     ..SELF_MANAGED
 };
 
-static MACHINES: Upgrader = Upgrader {
+static MACHINES: NodeUpgrader = NodeUpgrader {
     name: "Rancher",
-    keeps: Keeps::Node,
+    keeps: KeptByUpgrade::Node,
     upgrade: &general::UNFINISHED,
     ..AUTOMATIC
 };
@@ -49,14 +49,14 @@ pub(super) const PLANS: [&str; 3] = [
 
 pub(super) const UPGRADE_CONTROLLER: &str = "the system-upgrade-controller";
 
-pub(crate) static UPGRADE: Row = instruction_row(
+pub(crate) static UPGRADE: TaskTemplate = instruction_template(
     "https://ranchermanager.docs.rancher.com/getting-started/installation-and-upgrade/upgrade-and-roll-back-kubernetes",
     "# In Rancher, check the drain options of the cluster's upgrade strategy, and then set its Kubernetes version to {a-release}.
 # Rancher upgrades the servers and then every worker. Change nothing on the nodes.
 {wait}",
 );
 
-pub(crate) static UPGRADE_HARVESTER: Row = instruction_row(
+pub(crate) static UPGRADE_HARVESTER: TaskTemplate = instruction_template(
     "https://docs.harvesterhci.io/latest/upgrade/index",
     "# Upgrade Harvester along its supported path, to a release with Kubernetes {to}. That restarts every node.
 # Change nothing on the nodes: Kubernetes is upgraded only as a part of Harvester.

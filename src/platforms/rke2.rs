@@ -1,26 +1,27 @@
 //! RKE2, whose servers run the control plane and a kubelet from one release.
 
-use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Hint, Source};
-use super::limits::{Limits, UPSTREAM_ALIKE};
+use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source, SourcedHint};
+use super::limits::{PlatformLimits, UPSTREAM_ALIKE};
 use super::row::Tested::Rehearsal;
-use super::row::{AFTER_BACKUP, MinorNote, Reach, Row, command_row};
+use super::row::{AFTER_BACKUP, MinorNote, TaskScope, TaskTemplate, command_template};
 use super::spec::{
-    Habits, Loss, Marker, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Spec, Variant, WayBack,
+    LostWhenLagging, NO_HABITS, Offered, PlatformMarker, PlatformSpec, ReleaseNotes, SELF_MANAGED,
+    UpgradeBehaviour, VariantMarker, WayBack,
 };
-use super::upgrader::{BY_HAND, Keeps, LINUX, NodeCondition, Upgrader};
+use super::upgrader::{BY_HAND, KeptByUpgrade, LINUX, NodeCondition, NodeUpgrader};
 use super::{general, rancher};
 
-pub(crate) static SPEC: Spec = Spec {
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     variants: &[
-        (Variant::Label(rancher::HARVESTER_HOST), &rancher::HARVESTER),
-        (Variant::Label(rancher::MACHINE), &UNDER_RANCHER),
-        (Variant::Label(rancher::PLANS[0]), &WITH_CONTROLLER),
-        (Variant::Label(rancher::PLANS[2]), &WITH_CONTROLLER),
+        (VariantMarker::Label(rancher::HARVESTER_HOST), &rancher::HARVESTER),
+        (VariantMarker::Label(rancher::MACHINE), &UNDER_RANCHER),
+        (VariantMarker::Label(rancher::PLANS[0]), &WITH_CONTROLLER),
+        (VariantMarker::Label(rancher::PLANS[2]), &WITH_CONTROLLER),
     ],
     ..PLAIN
 };
 
-static UNDER_RANCHER: Spec = Spec {
+static UNDER_RANCHER: PlatformSpec = PlatformSpec {
     server_warning: PLAIN.server_warning,
     before_minor: PLAIN.before_minor,
     before_any_host: PLAIN.before_any_host,
@@ -29,19 +30,19 @@ static UNDER_RANCHER: Spec = Spec {
     ..rancher::SPEC
 };
 
-static WITH_CONTROLLER: Spec = Spec {
+static WITH_CONTROLLER: PlatformSpec = PlatformSpec {
     owner: Some(rancher::UPGRADE_CONTROLLER),
     ..PLAIN
 };
 
-const PLAIN: Spec = Spec {
+const PLAIN: PlatformSpec = PlatformSpec {
     name: "rke2",
     title: "RKE2",
     build: Some("+rke2r"),
-    markers: &[Marker::Version("+rke2r")],
+    markers: &[PlatformMarker::Version("+rke2r")],
     servers_take_pods: true,
-    habits: Habits {
-        lagging_workers: Some(Loss::SingleMinors),
+    habits: UpgradeBehaviour {
+        lagging_workers: Some(LostWhenLagging::SingleMinors),
         source: UPGRADES,
         ..NO_HABITS
     },
@@ -70,7 +71,7 @@ const PLAIN: Spec = Spec {
 };
 
 /// What to look at on a server that lacks a static pod.
-pub(crate) const LOGS: Hint = Hint {
+pub(crate) const LOGS: SourcedHint = SourcedHint {
     text: "'journalctl -u rke2-server' and /var/lib/rancher/rke2/agent/logs/kubelet.log",
     source: Source {
         url: "https://docs.rke2.io/reference/logging",
@@ -102,7 +103,7 @@ static ETCD: [EmbeddedEtcd; 2] = [
     },
 ];
 
-pub(super) const LIMITS: Limits = Limits {
+pub(super) const LIMITS: PlatformLimits = PlatformLimits {
     name: "rke2",
     title: "RKE2",
     source: "https://docs.rke2.io/upgrades/manual",
@@ -111,10 +112,10 @@ pub(super) const LIMITS: Limits = Limits {
     rows: &[],
 };
 
-static NODES: Upgrader = Upgrader {
+static NODES: NodeUpgrader = NodeUpgrader {
     name: "RKE2 host",
     nodes: &[LINUX, NodeCondition::Built("+rke2")],
-    keeps: Keeps::Node,
+    keeps: KeptByUpgrade::Node,
     upgrade: &AGENT,
     server: Some(&SERVER),
     ..BY_HAND
@@ -132,7 +133,7 @@ macro_rules! right_release {
 }
 
 /// Upgrades one server. The RPM restarts the server, so the other servers are checked before the installation too.
-pub(crate) static SERVER: Row = command_row(
+pub(crate) static SERVER: TaskTemplate = command_template(
     Rehearsal,
     UPGRADES,
     concat!(
@@ -146,10 +147,10 @@ ssh {node} sudo systemctl restart rke2-server
 {wait} --fail-on-newer"
     ),
 )
-.with_reach(Reach::Hosts)
+.with_scope(TaskScope::Hosts)
 .with_precautions(&AFTER_BACKUP);
 
-pub(crate) static AGENT: Row = command_row(
+pub(crate) static AGENT: TaskTemplate = command_template(
     Rehearsal,
     UPGRADES,
     concat!(
@@ -164,4 +165,4 @@ echo Upgrade {node} now.
 kubectl uncordon {node}"
     ),
 )
-.with_reach(Reach::DrainedHosts);
+.with_scope(TaskScope::DrainedHosts);

@@ -38,39 +38,39 @@
 //! host: where the vendor's procedure does, the row is an instruction.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Row {
+pub(crate) struct TaskTemplate {
     pub(crate) text: &'static str,
     /// The address of the vendor's procedure.
     pub(crate) source: &'static str,
     pub(crate) tested: Tested,
-    pub(crate) reach: Reach,
-    pub(crate) purpose: Purpose,
+    pub(crate) reach: TaskScope,
+    pub(crate) purpose: TaskPurpose,
     pub(crate) precautions: &'static Precautions,
-    pub(crate) procedure: Procedure,
+    pub(crate) procedure: SpecialProcedure,
     /// Whether the operator replaces each node by one with another name.
     pub(crate) renames_nodes: bool,
-    /// Whether the row installs nothing, and tells the operator to plan again.
+    /// Whether the task installs nothing, and tells the operator to plan again.
     pub(crate) asks_to_replan: bool,
-    /// An instruction for a step that takes nodes from below its minor to that minor or beyond.
+    /// An extra instruction for a step that takes nodes from below the note's minor to that minor or beyond.
     pub(crate) if_crossing: Option<MinorNote>,
 }
 
-/// The code in `advice` that a row, an upgrader or a platform needs besides its templates.
+/// Which platform-specific code in `advice` completes a task, where filling in its template is not enough.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Procedure {
-    /// The templates are enough.
+pub(crate) enum SpecialProcedure {
+    /// No platform-specific code: filling in the template is enough.
     TemplatesOnly,
     /// `advice::cluster_api` names the object that owns the control plane's machines.
     ClusterApi,
     /// `advice::fargate` lists the pods to restart.
     Fargate,
-    /// `advice::k0s` names the hosts that k0sctl would miss or take too far.
+    /// `advice::k0s` names the hosts that k0sctl would miss, or would upgrade by more than one minor.
     K0s,
-    /// `advice::kubeadm` orders the hosts, and chooses the row of each.
+    /// `advice::kubeadm` orders the control plane nodes, and chooses the template for each node.
     Kubeadm,
-    /// The play of Kubespray for the control plane, which `advice::kubespray` completes.
+    /// Kubespray's playbook run for the control plane, to which `advice::kubespray` adds the notes about etcd.
     ControlPlanePlay,
-    /// The play of Kubespray for workers, which `advice::kubespray` limits to those of the step.
+    /// Kubespray's playbook run for workers, which `advice::kubespray` limits to the workers of the step.
     WorkerPlay,
     /// `advice::talos` tells talosctl from which version to start, and whether it may upgrade all kubelets.
     Talos,
@@ -79,7 +79,7 @@ pub(crate) enum Procedure {
 /// Lines of a template that concern one minor version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct MinorNote {
-    /// 35 for 1.35.
+    /// The Kubernetes minor that the text concerns, such as 35 for 1.35.
     pub(crate) minor: u16,
     pub(crate) text: &'static str,
 }
@@ -90,15 +90,17 @@ impl MinorNote {
     }
 }
 
-/// What belongs to a command wherever it is printed. The writer of a task adds it, and a runbook has each part once.
+/// The warnings, previews, follow-up and backup that go with a command wherever it is printed. They are added when its task
+/// is written, and a runbook does not repeat them.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Precautions {
-    /// Warnings, above the previews and the command.
+    /// Template lines with warnings, which are printed above the command and above its previews.
     pub(crate) warning: &'static str,
-    /// The checkboxes that show what the command would do. They have the words of the command's task.
-    pub(crate) previews: &'static [&'static Row],
-    /// A checkbox at the end of each step that has the command.
-    pub(crate) follow_up: Option<&'static Row>,
+    /// The checkboxes that show what the command would do, such as a dry run. They share the placeholder values of the
+    /// command's task.
+    pub(crate) previews: &'static [&'static TaskTemplate],
+    /// The template of a checkbox that cleans up after the command, at the end of each step that has it.
+    pub(crate) follow_up: Option<&'static TaskTemplate>,
     pub(crate) needs_backup: bool,
 }
 
@@ -109,33 +111,34 @@ pub(super) const NO_PRECAUTIONS: Precautions = Precautions {
     needs_backup: false,
 };
 
-/// The precaution of a backup, for a command that can restart or upgrade etcd.
+/// Makes the runbook ask for a backup of etcd first, for a command that can restart or upgrade etcd.
 pub(super) const AFTER_BACKUP: Precautions = Precautions {
     needs_backup: true,
     ..NO_PRECAUTIONS
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Purpose {
-    /// The task changes versions, or is an item of a list.
+pub(crate) enum TaskPurpose {
+    /// The task changes versions. An item of the checklists before and after the steps has this default too.
     Change,
-    /// The task shows what a later task would do. It changes no version, and so needs no wait, but it may write: the dry
-    /// run of talosctl pulls images, and stores the machine configuration again.
+    /// The task shows what a later task would do. It changes no version, and so needs no `kubectl skew wait`, but it may
+    /// write: the dry run of talosctl pulls images, and stores the machine configuration again.
     Preview,
     /// The task uncordons what was cordoned before the first step.
     Uncordon,
-    /// The task prepares a command or cleans up after one, and has no wait.
+    /// The task prepares a command or cleans up after one, and has no `kubectl skew wait`.
     Chore,
     /// The task checks at the end that nothing is left.
     Verify,
 }
 
-/// The checkbox of "Before you start" that has a check as one of its bullets, in the order of the list.
+/// The topic under which "Before you start" groups a check, as a bullet of the topic's checkbox. The variants are in the
+/// order of that list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Topic {
+pub(crate) enum ChecklistTopic {
     Tools,
     Owners,
-    /// The check is a checkbox by itself, and begins with its title.
+    /// The check is not grouped with others: it is a checkbox by itself, and its text begins with its title.
     Own,
     Compatibility,
     /// The backup of etcd, which is a checkbox by itself.
@@ -145,20 +148,20 @@ pub(crate) enum Topic {
 }
 
 /// What the operator makes sure of before the first step: its topic and its template.
-pub(crate) type Check = (Topic, &'static str);
+pub(crate) type ChecklistItem = (ChecklistTopic, &'static str);
 
-/// Which nodes the task of a row acts on.
+/// Which nodes the commands of a task template act on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Reach {
-    /// The task's subject as a whole: the control plane, a pool or a DaemonSet.
+pub(crate) enum TaskScope {
+    /// One command acts on all that the task is about: the control plane, a pool or a DaemonSet.
     Subject,
     /// One host after the other, each named by `{node}`.
     Hosts,
     /// One host after the other, each named by `{node}`, drained, and then uncordoned.
     DrainedHosts,
-    /// Every node of the row's upgrader, whichever of them the step names.
+    /// Every node that the same tool upgrades, whichever of them the step names.
     AllNodes,
-    /// No node: something else moves the nodes, and the task waits for that.
+    /// No node: something else upgrades the nodes, and the task only waits for that.
     Nothing,
 }
 
@@ -166,35 +169,39 @@ pub(crate) enum Reach {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Tested {
-    /// The task's blocks run against a real kube-apiserver, with a substitute for the vendor's client.
+    /// The tests run the task's shell commands against a real kube-apiserver, with a substitute for the vendor's client.
     Rehearsal,
-    /// The task's blocks run in a shell that records the calls.
+    /// The tests run the task's commands in a shell that records the calls.
     Shell,
     /// The task is an instruction, and the tests read its text.
     Text,
 }
 
-pub(super) const fn command_row(tested: Tested, source: &'static str, text: &'static str) -> Row {
-    Row {
+pub(super) const fn command_template(
+    tested: Tested,
+    source_url: &'static str,
+    text: &'static str,
+) -> TaskTemplate {
+    TaskTemplate {
         text,
-        source,
+        source: source_url,
         tested,
-        reach: Reach::Subject,
-        purpose: Purpose::Change,
+        reach: TaskScope::Subject,
+        purpose: TaskPurpose::Change,
         precautions: &NO_PRECAUTIONS,
-        procedure: Procedure::TemplatesOnly,
+        procedure: SpecialProcedure::TemplatesOnly,
         renames_nodes: false,
         asks_to_replan: false,
         if_crossing: None,
     }
 }
 
-pub(super) const fn instruction_row(source: &'static str, text: &'static str) -> Row {
-    command_row(Tested::Text, source, text)
+pub(super) const fn instruction_template(source_url: &'static str, text: &'static str) -> TaskTemplate {
+    command_template(Tested::Text, source_url, text)
 }
 
-impl Row {
-    pub(super) const fn with_reach(self, reach: Reach) -> Self {
+impl TaskTemplate {
+    pub(super) const fn with_scope(self, reach: TaskScope) -> Self {
         Self { reach, ..self }
     }
 
@@ -202,31 +209,31 @@ impl Row {
         Self { precautions, ..self }
     }
 
-    pub(super) const fn completed_by(self, procedure: Procedure) -> Self {
+    pub(super) const fn with_special_procedure(self, procedure: SpecialProcedure) -> Self {
         Self { procedure, ..self }
     }
 
-    pub(super) const fn renaming_nodes(self) -> Self {
+    pub(super) const fn that_replaces_nodes_under_new_names(self) -> Self {
         Self {
             renames_nodes: true,
             ..self
         }
     }
 
-    pub(super) const fn for_preview(self) -> Self {
-        self.with_purpose(Purpose::Preview)
+    pub(super) const fn marked_as_dry_run_or_diff(self) -> Self {
+        self.with_purpose(TaskPurpose::Preview)
     }
 
-    pub(super) const fn with_purpose(self, purpose: Purpose) -> Self {
+    pub(super) const fn with_purpose(self, purpose: TaskPurpose) -> Self {
         Self { purpose, ..self }
     }
 
-    /// Whether the row's first line is the title of its checkbox.
+    /// Whether the template's first line is the title of its checkbox.
     pub(crate) fn has_title(&self) -> bool {
         self.text.starts_with("# **")
     }
 
-    pub(crate) const fn is_by_host(&self) -> bool {
-        matches!(self.reach, Reach::Hosts | Reach::DrainedHosts)
+    pub(crate) const fn runs_node_by_node(&self) -> bool {
+        matches!(self.reach, TaskScope::Hosts | TaskScope::DrainedHosts)
     }
 }

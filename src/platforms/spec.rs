@@ -2,26 +2,27 @@
 
 use std::ops::RangeInclusive;
 
-use super::hazards::{EmbeddedEtcd, Hint, ImageEnd, Source};
-use super::row::{Check, MinorNote, Procedure, Row};
-use super::upgrader::Upgrader;
+use super::hazards::{EmbeddedEtcd, ImageEndOfSupport, Source, SourcedHint};
+use super::row::{ChecklistItem, MinorNote, SpecialProcedure, TaskTemplate};
+use super::upgrader::NodeUpgrader;
 use super::{general, karpenter};
 
-/// One platform. A file sets the fields in which it differs from [`MANAGED`] or [`SELF_MANAGED`].
+/// All that is known of one platform: how it is recognised, upgraded and rolled back. Each platform sets only the fields in
+/// which it differs from [`MANAGED`] or [`SELF_MANAGED`].
 #[derive(Clone, Copy, Debug)]
 #[allow(
     clippy::struct_excessive_bools,
     reason = "each is a separate fact about a platform"
 )]
-pub(crate) struct Spec {
+pub(crate) struct PlatformSpec {
     /// The platform's name in JSON, and for `explain` and `--policy`.
     pub(crate) name: &'static str,
     /// The platform's name for people.
     pub(crate) title: &'static str,
     /// The markers, each of which shows the platform. The first that matches is named as the evidence.
-    pub(crate) markers: &'static [Marker],
+    pub(crate) markers: &'static [PlatformMarker],
     /// Products that look like this platform and are upgraded in another way.
-    pub(crate) variants: &'static [(Variant, &'static Spec)],
+    pub(crate) variants: &'static [(VariantMarker, &'static PlatformSpec)],
     /// The labels that name the platform's pools.
     pub(crate) pools: &'static [PoolLabel],
     /// Whether the platform only installs or upgrades clusters, whose skew limits are then those of their distribution.
@@ -35,55 +36,60 @@ pub(crate) struct Spec {
     pub(crate) workers_have_master_role: bool,
     /// Whether the platform's servers run workloads, unless they have a taint.
     pub(crate) servers_take_pods: bool,
-    /// The tool that owns the versions, in a variant that its labels show.
+    /// The tool that manages the cluster's versions, such as eksctl, in a variant of a platform whose node labels show that
+    /// tool.
     pub(crate) owner: Option<&'static str>,
 
     /// The minor from which the platform offers every minor. Below it, the platform has only the even ones.
     pub(crate) every_minor_from: u16,
-    /// The text between the patch and the number of a build, if the platform's builds can be ordered.
+    /// The text between the patch and the build number in a version, such as `-gke.`, if the platform's builds can be
+    /// ordered.
     pub(crate) build: Option<&'static str>,
-    /// Whether the platform's commands take the suffix of a typed version.
+    /// Whether the platform's commands accept a version with a suffix, such as a build or a pre-release that `--target`
+    /// names.
     pub(crate) takes_suffix: bool,
 
-    /// The code that the steps of this platform need, whichever rows they have.
-    pub(crate) procedure: Procedure,
+    /// The platform-specific code in `advice` that the steps of this platform need, whichever templates they use.
+    pub(crate) procedure: SpecialProcedure,
     /// The note for a step that passes over a minor which the platform does not offer, `{skipped}`.
     pub(crate) if_skipping: Option<&'static str>,
-    /// How the control plane goes up by one minor.
-    pub(crate) control_plane: &'static Row,
-    /// The step for a patch, if only the provider can install one on the control plane.
-    pub(crate) patches_itself: Option<&'static Row>,
-    /// A minor, and the row that takes the place of `control_plane` in steps to the minors below it.
-    pub(crate) control_plane_below: Option<(u16, &'static Row)>,
-    /// More instructions for a control plane step, each with the minors to which the step must go.
+    /// The task template that upgrades the control plane by one minor.
+    pub(crate) control_plane: &'static TaskTemplate,
+    /// The task template for a patch of the control plane, if only the provider can install one.
+    pub(crate) patches_itself: Option<&'static TaskTemplate>,
+    /// A minor, and the task template that is used in place of `control_plane` for upgrades to the minors below it.
+    pub(crate) control_plane_below: Option<(u16, &'static TaskTemplate)>,
+    /// More instructions for a control plane upgrade, each with the range of target minors to which it applies.
     pub(crate) notes: &'static [(RangeInclusive<u16>, &'static str)],
     /// A caveat above the first upgrade of a server of this distribution, whichever tool does that, and also in a patch.
     pub(crate) server_warning: &'static str,
-    /// The words of the platform's rows whose value the operator gives, unless the cluster shows it.
-    pub(crate) asks: &'static [Asked],
-    /// What a control plane step moves by itself. Each [`Upgrader`] says whether its nodes follow.
-    pub(crate) habits: Habits,
-    /// How the emulated version is raised.
-    pub(crate) emulation: &'static Row,
+    /// The placeholders in the platform's templates that the operator fills through shell variables, unless the cluster
+    /// shows their values.
+    pub(crate) asks: &'static [OperatorInput],
+    /// What a control plane step moves by itself. Each [`NodeUpgrader`] says whether its nodes follow.
+    pub(crate) habits: UpgradeBehaviour,
+    /// The task template that raises the Kubernetes version that the control plane emulates.
+    pub(crate) emulation: &'static TaskTemplate,
     /// How a kube-proxy is updated in a step of its own.
-    pub(crate) kube_proxy: KubeProxy,
-    pub(crate) chosen_manager: Option<&'static ChosenManager>,
-    /// Who upgrades the platform's nodes. The first that matches a node counts; other nodes are plain hosts.
-    pub(crate) upgraders: &'static [&'static Upgrader],
+    pub(crate) kube_proxy: KubeProxyUpdate,
+    pub(crate) chosen_manager: Option<&'static PlatformCloudManager>,
+    /// The ways in which the platform's nodes are upgraded. The first that matches a node counts; other nodes are drained
+    /// and upgraded by hand.
+    pub(crate) upgraders: &'static [&'static NodeUpgrader],
     /// Who upgrades the nodes that Karpenter made.
-    pub(crate) karpenter: &'static Upgrader,
+    pub(crate) karpenter: &'static NodeUpgrader,
     /// What the operator makes sure of before an upgrade.
-    pub(crate) before: &'static [Check],
-    /// Checkboxes before the steps, each for a plan that takes the control plane to its minor. They are only for what stops
-    /// a step or does harm.
+    pub(crate) before: &'static [ChecklistItem],
+    /// Checkboxes for "Before you start", each printed if the plan takes the control plane to the note's minor. They are
+    /// only for what stops a step or does harm.
     pub(crate) before_minor: &'static [MinorNote],
-    /// Checkboxes before the steps, each for a plan that takes the control plane or any node to its minor.
+    /// Checkboxes for "Before you start", each printed if the plan takes the control plane or any node to the note's minor.
     pub(crate) before_any_host: &'static [MinorNote],
     /// The distribution's release notes, which are linked beside those of Kubernetes.
     pub(crate) release_notes: Option<ReleaseNotes>,
     /// What remains to do after an upgrade.
     pub(crate) afterwards: &'static [&'static str],
-    pub(crate) ending: Option<Ending>,
+    pub(crate) ending: Option<FinalTasks>,
 
     /// Whether the platform chooses the image of an upgraded node itself, so that today's says nothing about it, and the
     /// operator does not choose the runtime's version.
@@ -92,48 +98,49 @@ pub(crate) struct Spec {
     pub(crate) upgrades_runtime: bool,
     /// Whether the platform restarts nodes without a drain if the control plane has only one host.
     pub(crate) single_host_skips_drains: bool,
-    pub(crate) image_ends: &'static [ImageEnd],
+    pub(crate) image_ends: &'static [ImageEndOfSupport],
     pub(crate) embedded_etcd: &'static [EmbeddedEtcd],
-    /// Whether each of the platform's own releases has one release of the distribution, so that the operator chooses no
-    /// patch.
+    /// Whether the platform's own version fixes which release of the distribution it installs, as with Harvester, so that
+    /// the operator chooses no patch.
     pub(crate) picks_release: bool,
     /// Whether objects of the kind `ControlNode` show the platform's controllers.
     pub(crate) has_control_nodes: bool,
-    /// What to look at on a control-plane host that lacks a static pod. `None` unless all such hosts run the same static
-    /// pods.
-    pub(crate) static_pods: Option<Hint>,
+    /// Where to look for the cause when a control plane node lacks a static pod. `None` unless all such nodes run the same
+    /// static pods.
+    pub(crate) static_pods: Option<SourcedHint>,
     /// How to stay on cgroup v1, if the platform's command refuses a host with cgroup v1 whose kubelet runs 1.34.
-    pub(crate) refuses_cgroup_v1: Option<Hint>,
+    pub(crate) refuses_cgroup_v1: Option<SourcedHint>,
     /// What to do about a node with another operating system than the platform's own, if the platform's command fails with
     /// one.
-    pub(crate) foreign_node_hint: Option<Hint>,
-    /// The source that says that the platform upgrades a control plane only while every node is Ready.
+    pub(crate) foreign_node_hint: Option<SourcedHint>,
+    /// If the platform upgrades a control plane only while every node is Ready: where that is documented.
     pub(crate) needs_ready_nodes: Option<Source>,
     /// What the platform does with a drain that a disruption budget holds, if it does not wait for ever.
-    pub(crate) blocked_drain_hint: Option<Hint>,
+    pub(crate) blocked_drain_hint: Option<SourcedHint>,
 
-    /// Whether the control plane can go back. A variant without one has that of its platform.
+    /// Whether and on which terms the control plane can be rolled back. A variant with `None` has the terms of its platform.
     pub(crate) way_back: Option<WayBack>,
-    /// Whether the platform's makers stand behind its `way_back`. If not, no step promises it.
+    /// Whether the platform's makers support the rollback that `way_back` describes. If not, no step promises one.
     pub(crate) supports_downgrade: bool,
-    /// What the operator makes sure of before anything goes back.
-    pub(crate) before_back: &'static [Check],
-    /// The platform's own row that takes the control plane back, or `None` if only the general instruction is known.
-    pub(crate) control_plane_back: Option<&'static Row>,
-    /// The row that takes a single component of the control plane back.
-    pub(crate) component_back: &'static Row,
+    /// What the operator makes sure of before a rollback.
+    pub(crate) before_back: &'static [ChecklistItem],
+    /// The platform's own task template for a rollback of the control plane, or `None` if only the general instruction is
+    /// known.
+    pub(crate) control_plane_back: Option<&'static TaskTemplate>,
+    /// The task template that downgrades a single component of the control plane.
+    pub(crate) component_back: &'static TaskTemplate,
 }
 
-impl PartialEq for Spec {
+impl PartialEq for PlatformSpec {
     fn eq(&self, other: &Self) -> bool {
         self.title == other.title
     }
 }
 
-impl Eq for Spec {}
+impl Eq for PlatformSpec {}
 
 /// A control plane on the operator's own machines, of which nothing more is known.
-pub(super) const SELF_MANAGED: Spec = Spec {
+pub(super) const SELF_MANAGED: PlatformSpec = PlatformSpec {
     name: "",
     title: "Kubernetes",
     markers: &[],
@@ -148,7 +155,7 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     every_minor_from: 0,
     build: None,
     takes_suffix: true,
-    procedure: Procedure::TemplatesOnly,
+    procedure: SpecialProcedure::TemplatesOnly,
     if_skipping: None,
     control_plane: &general::CONTROL_PLANE,
     patches_itself: None,
@@ -158,7 +165,7 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     asks: &[],
     habits: NO_HABITS,
     emulation: &general::EMULATION,
-    kube_proxy: KubeProxy::OfPlatform,
+    kube_proxy: KubeProxyUpdate::OfPlatform,
     chosen_manager: None,
     upgraders: &[],
     karpenter: &karpenter::NODES,
@@ -191,14 +198,14 @@ pub(super) const SELF_MANAGED: Spec = Spec {
 pub(super) const EVERY_MINOR: RangeInclusive<u16> = 0..=u16::MAX;
 
 /// A control plane that a provider runs.
-pub(super) const MANAGED: Spec = Spec {
+pub(super) const MANAGED: PlatformSpec = PlatformSpec {
     is_managed: true,
     ..SELF_MANAGED
 };
 
 /// What shows a platform. A marker on nodes counts if at least half of them have it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Marker {
+pub(crate) enum PlatformMarker {
     /// The version of the server or of the kubelets contains this text.
     Version(&'static str),
     /// The version of the server or of the kubelets ends in a commit hash, as in `v1.29.6+aadf0a5`.
@@ -220,28 +227,29 @@ pub(crate) enum Marker {
 
 /// A cloud-controller-manager whose version the platform chooses, unless its owner has pinned one.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct ChosenManager {
+pub(crate) struct PlatformCloudManager {
     /// The known paths of the images that the platform would choose.
     pub(crate) images: &'static [&'static str],
     /// What to do if the cloud-controller-manager is out of policy.
     pub(crate) remedy: &'static str,
     /// What the operator makes sure of before an upgrade.
     pub(crate) before: &'static str,
-    /// The number of minors behind the control plane from which an image counts as pinned by its owner, because the
-    /// platform chooses none so old.
+    /// An image that is at least this many minors behind the control plane counts as pinned by the cluster's owner, because
+    /// the platform chooses none so old.
     pub(crate) pinned_from: u16,
-    /// An instruction for the steps of a pinned cloud-controller-manager.
+    /// An extra instruction for a step that upgrades the cloud-controller-manager, if the cluster's owner has pinned its
+    /// version.
     pub(crate) if_pinned: &'static str,
 }
 
-/// A value that the operator gives.
+/// A value in a platform's commands, such as the cluster's name, that the operator gives in a shell variable.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Asked {
-    /// A command refers to the value as `{word}`.
+pub(crate) struct OperatorInput {
+    /// The name of the placeholder that stands for the value in a template, such as `cluster` for `{cluster}`.
     pub(crate) word: &'static str,
     /// The shell variable that stands for the value. With `{minor}` in this name, each minor version has its own.
     pub(crate) variable: &'static str,
-    /// What to set the variable to, as a template.
+    /// The text that tells the operator what to set the shell variable to. It may have placeholders.
     pub(crate) meaning: &'static str,
 }
 
@@ -250,25 +258,25 @@ pub(crate) struct Asked {
 pub(crate) struct ReleaseNotes {
     /// The name of the distribution that publishes the notes. Under Rancher, that is not the platform's title.
     pub(crate) of: &'static str,
-    /// The address, with `{to}` if each minor has its own page.
+    /// The URL of the release notes, with the placeholder `{to}` for the minor if each minor has its own page.
     pub(crate) url: &'static str,
 }
 
-/// What remains to do after the control plane has moved.
+/// The platform's last tasks after a control plane upgrade, which depend on whether all nodes have been upgraded too.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Ending {
-    /// The row for a runbook without steps, because the control plane has moved already.
-    pub(crate) reached: &'static Row,
-    /// The row for a plan in which some nodes stay behind.
-    pub(crate) unfinished: &'static Row,
-    /// The row for a plan in which all nodes follow, to `finished_from` or a later minor.
-    pub(crate) finished: &'static Row,
+pub(crate) struct FinalTasks {
+    /// The task template for a runbook without steps, because the control plane runs the target already.
+    pub(crate) reached: &'static TaskTemplate,
+    /// The task template for a plan that leaves some nodes at an older version.
+    pub(crate) unfinished: &'static TaskTemplate,
+    /// The task template for a plan that upgrades all nodes too, to the minor `finished_from` or a later one.
+    pub(crate) finished: &'static TaskTemplate,
     pub(crate) finished_from: u16,
 }
 
-/// What tells a variant from its platform.
+/// What shows that a cluster runs a variant of its platform, such as Kubespray on top of kubeadm.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Variant {
+pub(crate) enum VariantMarker {
     /// Any node has this label.
     Label(&'static str),
     /// A kube-apiserver runs as a pod of the cluster.
@@ -284,9 +292,9 @@ pub(crate) enum PoolLabel {
     Group(&'static str),
     /// The label of a pool whose nodes may differ in their versions.
     Pool(&'static str),
-    /// The label of a pool that another tool made, and that the platform does not know.
+    /// The label of a pool that a tool such as Karpenter or eksctl made, and that the platform's own API does not know.
     Foreign(&'static str),
-    /// An annotation in place of a label.
+    /// The key of a node annotation that names the pool, in place of a label.
     Annotation(&'static str),
 }
 
@@ -296,7 +304,7 @@ pub(crate) enum PoolLabel {
     clippy::struct_excessive_bools,
     reason = "each is a separate fact about a platform"
 )]
-pub(crate) struct Habits {
+pub(crate) struct UpgradeBehaviour {
     /// The DaemonSets in kube-system that the platform updates at the end of a control plane step.
     pub(crate) kube_proxies: &'static [&'static str],
     /// Whether a control plane step itself replaces every node.
@@ -307,10 +315,11 @@ pub(crate) struct Habits {
     pub(crate) lag_only_under_way: bool,
     pub(crate) lockstep: Lockstep,
     /// What workers lose while they are behind the control plane.
-    pub(crate) lagging_workers: Option<Loss>,
-    /// Whether managers that lag are mended by repeating the upgrade, which also moves kube-proxy.
+    pub(crate) lagging_workers: Option<LostWhenLagging>,
+    /// Whether repeating the upgrade command brings a lagging kube-controller-manager or kube-scheduler up to date. That
+    /// also updates kube-proxy.
     pub(crate) is_finished_by_repeating: bool,
-    /// Whether one command sets the version of the whole cluster, and so would take a newer component back.
+    /// Whether one command sets the version of the whole cluster, and so would downgrade a newer component.
     pub(crate) sets_one_version: bool,
     pub(crate) source: &'static str,
 }
@@ -319,28 +328,30 @@ pub(crate) struct Habits {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Lockstep {
     OnRequest,
-    /// The nodes follow unless the operator asks for another plan, because the platform's guide does so. The nodes may stay
+    /// By default, all nodes are upgraded after each control plane upgrade, as in the platform's guide. The nodes may stay
     /// behind, so `--verify` needs them only with `--finish-nodes`.
     ByDefault,
-    /// The nodes follow by default, and the upgrade is not finished without the nodes: they are also in the goal of
-    /// `--verify`, and of `--lockstep=false`.
+    /// By default, all nodes are upgraded after each control plane upgrade. They must reach the target in any case, also for
+    /// `--verify` and with `--lockstep=false`.
     Needed,
 }
 
-/// What a worker loses if it lags.
+/// What no longer works for a worker while it is behind the control plane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Loss {
-    /// A worker that is two minors behind must be replaced.
+pub(crate) enum LostWhenLagging {
+    /// A worker that is two minors behind can no longer be upgraded in place, and must be replaced.
     InPlaceUpgrade,
-    /// No machine is created or repaired.
+    /// Workers can no longer be scaled up or repaired: no worker machine is created while they are behind the control plane.
     Scaling,
-    /// A node that is two minors behind must be upgraded by hand. That holds for control-plane nodes too.
+    /// A node that is two minors behind can no longer be upgraded with talosctl, only by hand. That holds for control plane
+    /// nodes too.
     Talosctl,
-    /// An agent that is two minors behind skips one in its upgrade, against the vendor's advice.
+    /// A k3s or RKE2 agent that is two minors behind can no longer be upgraded by one minor at a time. It skips one, against
+    /// the vendor's advice.
     SingleMinors,
 }
 
-pub(super) const NO_HABITS: Habits = Habits {
+pub(super) const NO_HABITS: UpgradeBehaviour = UpgradeBehaviour {
     kube_proxies: &[],
     moves_nodes: false,
     one_minor_a_roll: false,
@@ -352,9 +363,9 @@ pub(super) const NO_HABITS: Habits = Habits {
     source: "",
 };
 
-/// The habit of updating the DaemonSet `kube-proxy` with the control plane.
-pub(super) const fn updates_kube_proxy(source: &'static str) -> Habits {
-    Habits {
+/// The behaviour of a platform that updates the DaemonSet `kube-proxy` with the control plane.
+pub(super) const fn behaviour_that_updates_kube_proxy(source: &'static str) -> UpgradeBehaviour {
+    UpgradeBehaviour {
         kube_proxies: &["kube-proxy"],
         source,
         ..NO_HABITS
@@ -363,17 +374,18 @@ pub(super) const fn updates_kube_proxy(source: &'static str) -> Habits {
 
 /// How the operator updates a kube-proxy workload.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum KubeProxy {
+pub(crate) enum KubeProxyUpdate {
     /// The operator sets the workload's image.
     Image,
-    /// The platform would undo a change of the image, and no better way is known.
+    /// The platform manages kube-proxy and would undo a change of its image, and no command to update it is known.
     OfPlatform,
-    /// This row moves the DaemonSet `kube-proxy`, in both directions. Any other workload gets a new image.
-    AddOn(&'static Row),
-    /// This row updates every kube-proxy workload.
-    All(&'static Row),
-    /// This row updates the DaemonSet `kube-proxy`, but can only take it to the control plane's minor.
-    ToControlPlane(&'static Row),
+    /// This task template upgrades or downgrades the DaemonSet `kube-proxy`, as an add-on. Any other workload gets a new
+    /// image.
+    AddOn(&'static TaskTemplate),
+    /// This task template updates every kube-proxy workload.
+    All(&'static TaskTemplate),
+    /// This task template updates the DaemonSet `kube-proxy`, but can only take it to the control plane's minor.
+    ToControlPlane(&'static TaskTemplate),
     /// Each pool has a DaemonSet for each version, which changes with the pool's nodes.
     WithPool,
 }
@@ -401,10 +413,10 @@ pub enum Offered {
     Unknown,
 }
 
-/// The way back of a platform whose page on upgrades, `source`, says nothing of going back.
-pub(super) const fn undocumented_way_back(name: &'static str, source: &'static str) -> WayBack {
+/// The rollback facts of a platform whose page on upgrades, `source`, does not mention a rollback.
+pub(super) const fn undocumented_rollback(platform_name: &'static str, source: &'static str) -> WayBack {
     WayBack {
-        name,
+        name: platform_name,
         offered: Offered::Unknown,
         terms: "no documented rollback was found; the source describes only upgrades",
         source,

@@ -1,31 +1,33 @@
 //! Talos Linux. `advice::talos` chooses between the rows for its kubelets.
 
 use super::general;
-use super::hazards::{Hint, Source, SystemSupport};
+use super::hazards::{Source, SourcedHint, SystemSupport};
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, Precautions, Procedure, Reach, Row, Topic, command_row};
-use super::spec::{
-    Asked, Habits, KubeProxy, Lockstep, Loss, Marker, Offered, SELF_MANAGED, Spec, WayBack,
-    updates_kube_proxy,
+use super::row::{
+    AFTER_BACKUP, ChecklistTopic, Precautions, SpecialProcedure, TaskScope, TaskTemplate, command_template,
 };
-use super::upgrader::{BY_HAND, Keeps, LINUX, Upgrader};
+use super::spec::{
+    KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, OperatorInput, PlatformMarker, PlatformSpec,
+    SELF_MANAGED, UpgradeBehaviour, WayBack, behaviour_that_updates_kube_proxy,
+};
+use super::upgrader::{BY_HAND, KeptByUpgrade, LINUX, NodeUpgrader};
 
-pub(crate) static SPEC: Spec = Spec {
+pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     name: "talos",
     title: "Talos",
-    markers: &[Marker::OsImage("Talos")],
+    markers: &[PlatformMarker::OsImage("Talos")],
     only_upgrades: true,
     control_plane: &UPGRADE,
-    habits: Habits {
+    habits: UpgradeBehaviour {
         one_minor_a_roll: true,
         lockstep: Lockstep::ByDefault,
-        lagging_workers: Some(Loss::Talosctl),
+        lagging_workers: Some(LostWhenLagging::Talosctl),
         is_finished_by_repeating: true,
         sets_one_version: true,
-        ..updates_kube_proxy(UPGRADES)
+        ..behaviour_that_updates_kube_proxy(UPGRADES)
     },
-    kube_proxy: KubeProxy::ToControlPlane(&UPDATE_KUBE_PROXY),
-    asks: &[Asked {
+    kube_proxy: KubeProxyUpdate::ToControlPlane(&UPDATE_KUBE_PROXY),
+    asks: &[OperatorInput {
         word: "address",
         variable: "CONTROL_PLANE_ADDRESS",
         meaning: "the IP address of one control plane node",
@@ -33,11 +35,11 @@ pub(crate) static SPEC: Spec = Spec {
     upgraders: &[&NODES],
     before: &[
         (
-            Topic::Tools,
+            ChecklistTopic::Tools,
             "# Every node's Talos release must support Kubernetes {to}. Check that `talosctl` has that release too, because an older one can refuse the step, and that it uses this cluster's configuration.",
         ),
         (
-            Topic::Tools,
+            ChecklistTopic::Tools,
             "# With your own registry, add `--kubelet-image`, `--apiserver-image` and the other image flags to `upgrade-k8s`.",
         ),
     ],
@@ -45,14 +47,14 @@ pub(crate) static SPEC: Spec = Spec {
     afterwards: &[
         "# **Update the versions in stored machine configurations**, or applying one downgrades a node.",
     ],
-    static_pods: Some(Hint {
+    static_pods: Some(SourcedHint {
         text: "'talosctl get staticpods' and 'talosctl logs kubelet'",
         source: Source {
             url: "https://docs.siderolabs.com/talos/v1.14/configure-your-talos-cluster/images-container-runtime/static-pods",
             date: "2026-12-27",
         },
     }),
-    foreign_node_hint: Some(Hint {
+    foreign_node_hint: Some(SourcedHint {
         text: "talosctl upgrade-k8s stops at a node without the Talos API. It leaves the workers out only with \
                --upgrade-kubelet=false, so keep that flag, and upgrade the kubelets node by node, as the runbook does. \
                It cannot leave out a control-plane node.",
@@ -80,12 +82,12 @@ pub(crate) static SUPPORT: SystemSupport = SystemSupport {
     },
 };
 
-pub(crate) static NODES: Upgrader = Upgrader {
+pub(crate) static NODES: NodeUpgrader = NodeUpgrader {
     name: "Talos node",
     nodes: &[LINUX],
-    keeps: Keeps::Node,
+    keeps: KeptByUpgrade::Node,
     upgrade: &EACH_KUBELET,
-    procedure: Procedure::Talos,
+    procedure: SpecialProcedure::Talos,
     ..BY_HAND
 };
 
@@ -98,16 +100,16 @@ static APPLIES_MANIFESTS: Precautions = Precautions {
     ..AFTER_BACKUP
 };
 
-static DRY_RUN: Row = command_row(
+static DRY_RUN: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "# **Check what talosctl will overwrite.**
 # This upgrades nothing. If it shows changes other than versions, update the machine configuration first.
 talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false --dry-run",
 )
-.for_preview();
+.marked_as_dry_run_or_diff();
 
-pub(crate) static UPGRADE: Row = command_row(
+pub(crate) static UPGRADE: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "{preflight}
@@ -115,23 +117,23 @@ talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kube
 {wait}",
 )
 .with_precautions(&APPLIES_MANIFESTS)
-.completed_by(Procedure::Talos);
+.with_special_procedure(SpecialProcedure::Talos);
 
 pub(crate) const FROM: &str = "# kube-proxy is behind, and talosctl would start from its version. `--from` prevents that; kube-proxy then goes to {to} too.";
 
 /// Upgrades every kubelet with one command. The command keeps the ending of each kubelet image, and fits both forms of the
 /// machine configuration.
-pub(crate) static ALL_KUBELETS: Row = command_row(
+pub(crate) static ALL_KUBELETS: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "# This restarts the kubelet of every node in the cluster at {to}, one node at a time and without a drain.
 talosctl --nodes {address} upgrade-k8s{talos-from} --to {version}
 {wait}",
 )
-.with_reach(Reach::AllNodes)
-.with_precautions(&APPLIES_MANIFESTS).completed_by(Procedure::Talos);
+.with_scope(TaskScope::AllNodes)
+.with_precautions(&APPLIES_MANIFESTS).with_special_procedure(SpecialProcedure::Talos);
 
-pub(crate) static EACH_KUBELET: Row = command_row(
+pub(crate) static EACH_KUBELET: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "# Only when the commands have drained a node and print `Upgrade NODE now`, change only the version in its kubelet image to {to}. Use `talosctl edit machineconfig --mode=no-reboot` at its IP address, from a second terminal.
@@ -141,13 +143,13 @@ echo Upgrade {node} now.
 {wait} --fail-on-newer
 kubectl uncordon {node}",
 )
-.with_reach(Reach::DrainedHosts);
+.with_scope(TaskScope::DrainedHosts);
 
-pub(crate) static UPDATE_KUBE_PROXY: Row = command_row(
+pub(crate) static UPDATE_KUBE_PROXY: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false
 {wait}",
 )
 .with_precautions(&APPLIES_MANIFESTS)
-.completed_by(Procedure::Talos);
+.with_special_procedure(SpecialProcedure::Talos);

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::spec::NO_HABITS;
-use super::{ALL, Offered, POOL_LABELS, PoolLabel, Upgrader, upgraders};
+use super::{ALL, NodeUpgrader, Offered, POOL_LABELS, PoolLabel, upgraders};
 
 #[test]
 fn a_platform_has_its_own_names_a_way_back_and_a_source_for_its_habits() {
@@ -37,7 +37,7 @@ fn the_pool_labels_of_every_platform_are_in_the_list() {
 
 #[test]
 fn no_two_managers_share_a_name() {
-    let mut named: BTreeMap<&str, &Upgrader> = BTreeMap::new();
+    let mut named: BTreeMap<&str, &NodeUpgrader> = BTreeMap::new();
     for upgrader in upgraders() {
         let first = named.entry(upgrader.name).or_insert(upgrader);
         assert!(std::ptr::eq(*first, upgrader), "{}", upgrader.name);
@@ -46,7 +46,7 @@ fn no_two_managers_share_a_name() {
 
 #[test]
 fn what_each_platform_does_in_the_hop() {
-    let doing = |does: fn(&super::Habits) -> bool| -> Vec<&str> {
+    let doing = |does: fn(&super::UpgradeBehaviour) -> bool| -> Vec<&str> {
         let specs = ALL.iter().filter(|spec| does(&spec.habits));
         specs.map(|spec| spec.name).collect()
     };

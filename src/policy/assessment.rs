@@ -16,49 +16,51 @@ use crate::inventory::component::Component;
 use crate::inventory::gap::Gap;
 use crate::inventory::version::Minor;
 
-/// The judgement of one inventory.
+/// The result of checking one cluster against the skew policy: findings, missing data, the verdict and the state of each
+/// node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Assessment {
-    /// The effective minors of the apiservers; `None` if no version is known.
+    /// The oldest and newest minor of the kube-apiservers (the emulated one, if set); `None` if no version is known.
     pub apiservers: Option<Apiservers>,
     pub target: Option<TargetAsked>,
-    /// The minors of the matrix's columns: those on the way to the target, or the next few without a target.
+    /// The control plane minors that each node is checked against: those on the way to the target, or the next few
+    /// without a target.
     pub columns: Vec<Minor>,
     /// The findings, in report order.
     pub findings: Vec<Finding>,
-    /// The part of the findings that waivers accept.
+    /// Which findings the waivers of `--accept` cover, and the result for each waiver.
     pub accepted: Acceptance,
-    /// All gaps, the inventory's and the target's, in report order.
+    /// What could not be assessed, because data is missing or the target cannot be checked; in report order.
     pub gaps: Vec<Gap>,
     pub verdict: Verdict,
     /// Whether today's state is within the policy, whatever the target is.
     pub in_policy: Option<bool>,
     pub gate: Gate,
     pub rules: Rules,
-    /// A row for each node of the inventory, in its order.
+    /// The result for each node, in the order of the inventory's nodes.
     pub rows: Vec<AssessedNode>,
     /// Kubelets below the target minor, by node name.
     pub lagging_kubelets: Vec<LaggingKubelet>,
-    /// The managers that block every minor above the newest kube-apiserver.
+    /// The controller managers and schedulers that are too old for any minor above the newest kube-apiserver.
     pub(crate) lagging_managers: Vec<Component>,
 }
 
 impl Assessment {
-    /// The keys of the findings that would fail the same question as OUT OF POLICY without a target. Findings about a
+    /// The keys of the findings that would make the same run fail as OUT OF POLICY if it had no target. Findings about a
     /// version that the platform chooses are left out.
-    pub(crate) fn keys_failing_today(&self, fail_on: Option<FailOn>) -> BTreeSet<String> {
+    pub(crate) fn finding_keys_failing_without_target(&self, fail_on: Option<FailOn>) -> BTreeSet<String> {
         let threshold = gate::lowest_failing_severity(fail_on, false);
         let failing = self.findings.iter().filter(|it| {
             it.is_out_of_policy_today()
-                && it.evidence.terms_if_version_chosen_by_platform().is_none()
+                && it.evidence.cloud_manager_if_platform_picks_version().is_none()
                 && threshold.is_some_and(|least| it.severity >= least)
                 && !self.accepted.covers(it)
         });
         failing.map(|it| it.key().into_owned()).collect()
     }
 
-    /// Adds the finding that no legal plan reaches the target, if no other blocker remains that is not accepted.
-    /// Verdict and gate are updated.
+    /// Adds the blocker that no plan reaches the target within the policy, and updates the verdict and the gate. Does
+    /// nothing if there is already a blocker that no waiver covers.
     #[must_use]
     pub fn without_a_plan(mut self, stop: NoLegalPlan, question: &Question) -> Self {
         if self.accepted.has_unaccepted_blocker(&self.findings) {
@@ -78,18 +80,19 @@ impl Assessment {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct AssessedNode {
-    /// The distance between kubelet and kube-proxy; the largest if there are several.
+    /// How many minors apart the node's kubelet and kube-proxy are; the largest distance if it has several kube-proxies.
     pub pair_distance: Option<u16>,
     /// The newest control-plane minor that the node supports.
     pub good_until: Option<Minor>,
     /// Whether the node's kubelet is below the target.
     pub lagging: bool,
-    /// Whether the node's kubelet is below the target, and the rollout does not list the node.
+    /// Whether the node's kubelet is below the target, and `--rollout` was given without this node.
     pub left_behind: bool,
     /// Whether today's newest apiserver is newer than the node supports.
     pub is_out_today: bool,
     pub now: Cell,
-    /// One cell for each of [`Assessment::columns`]. Nodes with the same versions share them.
+    /// The node's skew with the control plane at each minor of [`Assessment::columns`]. Nodes with the same versions
+    /// share the list.
     pub hops: Arc<[Cell]>,
 }
 
@@ -106,22 +109,22 @@ pub struct LaggingKubelet {
 #[non_exhaustive]
 pub struct Cell {
     pub state: CellState,
-    /// By how many minors the kubelet is behind the newest apiserver of this column; negative if it is newer, `None` if
-    /// it is unread.
+    /// By how many minors the kubelet is behind the newest kube-apiserver, today's or a future one; negative if it is
+    /// newer, `None` if its version is unknown.
     pub kubelet: Option<i32>,
     /// By how many minors the node's kube-proxy is behind the newest apiserver. Of several, the worst one is shown.
     pub kube_proxy: Half,
-    /// Keys of the findings behind this state, sorted.
+    /// The keys of the findings that cause this state, sorted.
     pub reasons: Vec<String>,
 }
 
-/// The kube-proxy half of a cell.
+/// How many minors a node's kube-proxy is behind the newest kube-apiserver, or why there is no such number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Half {
     /// The node has no kube-proxy.
     Absent,
-    /// The node has a kube-proxy with an unread version.
+    /// The node has a kube-proxy whose version could not be read.
     Unread,
     Behind(i32),
 }
@@ -133,7 +136,7 @@ pub enum CellState {
     Behind,
     /// The kubelet or a kube-proxy is newer than the oldest apiserver.
     Newer,
-    /// A required version is unread.
+    /// A version that is needed to check the node could not be read.
     Unknown,
     /// The node is within policy at this minor, and out of policy once the newest apiserver is one minor newer.
     AtLimit,

@@ -8,7 +8,7 @@ use super::runtimes::{self, RuntimeEnd};
 use super::skew_policy::{BindingLimit, Policy, PolicyKind};
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
-use crate::platforms::ChosenManager;
+use crate::platforms::PlatformCloudManager;
 use crate::platforms::WayBack;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub enum Evidence {
     Spread(Spread),
     /// A kubectl too far from the kube-apiservers.
     Client(Client),
-    /// The minors between the oldest kube-apiserver and the target.
+    /// The upgrade spans several minors: holds those between the oldest kube-apiserver and the target.
     Path(Path),
     /// Container runtimes that are no longer supported on the way to the target.
     Runtime(Runtime),
@@ -33,22 +33,22 @@ pub enum Evidence {
     VirtualNodes(Nodes),
     /// Nodes without a kube-proxy, although most nodes of their pool have one.
     WithoutKubeProxy(Nodes),
-    /// Lagging kubelets that a rollout does not include.
+    /// Kubelets below the target whose nodes `--rollout` does not name.
     LeftBehind(LeftBehind),
-    /// Names of a rollout that match no node.
+    /// Names in `--rollout` that match no node.
     UnknownNames(Vec<String>),
     /// A plan that stops before its target.
     NoLegalPlan(NoLegalPlan),
-    /// What must go back before the kube-apiservers.
+    /// Components that must be downgraded before the kube-apiservers in a rollback.
     MustGoFirst(MustGoFirst),
-    /// A minCompatibility above the minor that a rollback goes to.
+    /// kube-apiservers report a minimum compatibility version that is above the target of a rollback.
     TooCompatible(TooCompatible),
     TooFarBack(TooFarBack),
-    /// Whether the platform offers a rollback.
+    /// What the platform documents about rolling back the control plane, including whether it offers that.
     PlatformOffer(&'static WayBack),
 }
 
-/// A running component, by the name that people use.
+/// A running component that a finding is about, identified by its node or its pod.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Subject {
     /// The kubelet or the kube-proxy of this node.
@@ -78,10 +78,10 @@ impl Subject {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Limit {
-    /// A number of minors.
+    /// A limit on how many minors apart two components may be.
     Minors {
         allowed: u16,
-        /// The number that upstream allows.
+        /// How many minors of skew the upstream Kubernetes policy allows.
         upstream: u16,
         set_by: SetBy,
         source: String,
@@ -101,7 +101,7 @@ pub enum SetBy {
 }
 
 impl SetBy {
-    pub(super) fn of(policy: &Policy) -> Self {
+    pub(super) fn from_policy(policy: &Policy) -> Self {
         match policy.kind {
             PolicyKind::Upstream => Self::Upstream,
             PolicyKind::Platform => Self::Platform(policy.name.clone()),
@@ -111,12 +111,12 @@ impl SetBy {
 }
 
 impl Limit {
-    pub(super) fn of(policy: &Policy, limit: BindingLimit<'_>) -> Self {
+    pub(super) fn from_binding_limit(policy: &Policy, limit: BindingLimit<'_>) -> Self {
         Self::Minors {
             allowed: limit.older,
             upstream: limit.upstream_older,
             set_by: if limit.is_stricter {
-                SetBy::of(policy)
+                SetBy::from_policy(policy)
             } else {
                 SetBy::Upstream
             },
@@ -128,26 +128,26 @@ impl Limit {
 /// The instances of one minor that break a limit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Group {
-    /// The effective minor of these instances.
+    /// The minor of these instances: the emulated one if set, else that of the binary.
     pub minor: Minor,
     /// The distance in minors to the kube-apiserver that the instances are compared with.
     pub distance: u16,
-    /// The broken limit.
+    /// The skew limit that these component instances break.
     pub limit: Limit,
-    /// The nearest minor within the limit.
+    /// The nearest minor that these component instances would have to run to be within the skew limit.
     pub within: Minor,
     /// The first future kube-apiserver minor that is too new for these instances. `None` if today's is already too new,
     /// and for instances that are too new themselves.
     pub fails_from: Option<Minor>,
-    /// The instances, sorted and without duplicates.
+    /// The component instances that break the skew limit, sorted and without duplicates.
     pub subjects: Vec<Subject>,
-    /// The number of instances. Two kube-proxies on one node are one subject.
+    /// The number of instances. It can exceed the length of `subjects`, where two kube-proxies on one node are one entry.
     pub count: usize,
     /// The versions of the instances as reported, without duplicates.
     pub versions: Vec<String>,
 }
 
-/// Instances of a component too far behind.
+/// Instances of a component that are more minors behind kube-apiserver than the skew policy allows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Behind {
     pub component: Component,
@@ -155,13 +155,13 @@ pub struct Behind {
     pub apiserver: Minor,
     /// Whether `apiserver` is a future minor, and not one that runs today.
     pub is_ahead: bool,
-    /// One group for each minor, oldest first.
+    /// The instances that are too old, grouped by their minor, oldest first.
     pub groups: Vec<Group>,
-    /// The number of judged instances of the component.
+    /// How many instances of the component were checked, including those within the policy.
     pub judged: usize,
     /// The affected nodes that run on AWS Fargate, sorted.
     pub fargate: Vec<String>,
-    pub(crate) chosen: Option<&'static ChosenManager>,
+    pub(crate) chosen: Option<&'static PlatformCloudManager>,
 }
 
 /// Instances of a component newer than the oldest kube-apiserver.
@@ -170,33 +170,34 @@ pub struct Newer {
     pub component: Component,
     pub oldest: Minor,
     pub newest: Minor,
-    /// One group for each minor, oldest first.
+    /// The instances that are too new, grouped by their minor, oldest first.
     pub groups: Vec<Group>,
-    /// The number of judged instances of the component.
+    /// How many instances of the component were checked, including those within the policy.
     pub judged: usize,
     /// The minor that the control plane goes back to, in a rollback.
     pub back_to: Option<Minor>,
-    pub(crate) chosen: Option<&'static ChosenManager>,
+    pub(crate) chosen: Option<&'static PlatformCloudManager>,
 }
 
-/// A kube-proxy and the kubelet on its node.
+/// A kube-proxy and the kubelet on its node, whose minors are too far apart.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pair {
     pub node: String,
     pub kubelet: Minor,
-    /// The kube-proxy with the largest distance.
+    /// The minor of the node's kube-proxy that is furthest from the kubelet's.
     pub kube_proxy: Minor,
     pub distance: u16,
     pub limit: Limit,
-    /// The kube-proxy pods that are too far away, sorted.
+    /// The names of the kube-proxy pods whose minor is too far from the kubelet's, sorted.
     pub pods: Vec<String>,
-    /// The versions of those pods and of the kubelet, as reported.
+    /// The versions of the kubelet and of the kube-proxy pods that are too far from it, as reported.
     pub versions: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Spread {
-    /// Whether the binaries are too far apart, and not only the effective minors.
+    /// Whether the finding compares the minors of the kube-apiserver binaries, because the emulated minors are within the
+    /// limit.
     pub by_binary: bool,
     pub distance: u16,
     pub limit: Limit,
@@ -232,7 +233,7 @@ pub struct Path {
 pub struct Runtime {
     /// The name before `://` in `containerRuntimeVersion`.
     pub kind: &'static str,
-    /// Each end of support on the way, with the affected nodes, sorted.
+    /// Each end of support for this runtime on the way to the target, with the sorted names of the affected nodes.
     pub ends: Vec<(&'static RuntimeEnd, Vec<String>)>,
     /// The versions that the nodes report, without duplicates.
     pub versions: Vec<String>,
@@ -243,15 +244,16 @@ pub struct Nodes {
     pub nodes: Vec<String>,
     /// The versions that the kubelets of these nodes report, without duplicates, if they matter for the finding.
     pub versions: Vec<String>,
-    /// The total number of nodes that these are counted among, as in "2 of 17".
+    /// The total that the finding's message compares the number of affected nodes with: the 17 in "2 of 17".
     pub of: usize,
 }
 
-/// Kubelets that a rollout does not include.
+/// Kubelets below the target whose nodes `--rollout` does not name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeftBehind {
     pub target: Minor,
-    /// The kube-apiserver minors that will be refused because of the omitted kubelets, each with its nodes, sorted.
+    /// Each future kube-apiserver minor that will be too new for some kubelets that `--rollout` omits, with the names of
+    /// their nodes, sorted.
     pub refused: Vec<(Minor, Vec<String>)>,
     pub versions: Vec<String>,
     pub judged: usize,
@@ -259,7 +261,7 @@ pub struct LeftBehind {
     pub source: String,
 }
 
-/// Where and why a plan stops.
+/// Where and why the upgrade plan stops before its target, because no further step is within the skew policy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoLegalPlan {
     /// The minor that cannot be reached; `None` if there is no plan at all.
@@ -270,8 +272,11 @@ pub struct NoLegalPlan {
 }
 
 impl Evidence {
-    /// The platform's terms, if the finding is about a version that the platform chooses and that no step can fix.
-    pub(crate) const fn terms_if_version_chosen_by_platform(&self) -> Option<&'static ChosenManager> {
+    /// If the finding is about a cloud-controller-manager whose version the platform chooses, the description of how it
+    /// chooses. No step of a plan can fix such a finding.
+    pub(crate) const fn cloud_manager_if_platform_picks_version(
+        &self,
+    ) -> Option<&'static PlatformCloudManager> {
         match self {
             Self::Behind(Behind { chosen, .. }) | Self::Newer(Newer { chosen, .. }) => *chosen,
             _ => None,
@@ -364,8 +369,9 @@ impl Evidence {
         }
     }
 
-    /// Sources besides that of the rule: for limits of platforms and custom policies, and for ends of support.
-    pub(super) fn extra_sources(&self) -> Vec<&str> {
+    /// The URLs that a finding cites in addition to its rule's: the sources of a platform's or a custom policy's skew
+    /// limits, and of the end of support for a container runtime.
+    pub(super) fn additional_citation_urls(&self) -> Vec<&str> {
         let limits: Vec<&Limit> = match self {
             Self::Behind(Behind { groups, .. }) | Self::Newer(Newer { groups, .. }) => {
                 groups.iter().map(|group| &group.limit).collect()
@@ -402,7 +408,7 @@ pub struct MustGoFirst {
 }
 
 impl MustGoFirst {
-    /// A copy of this evidence with `newer` replaced.
+    /// A copy of this evidence in which `newer` replaces the components that are newer than the rollback target.
     #[must_use]
     pub fn with(&self, newer: Newer) -> Self {
         Self {
@@ -412,7 +418,7 @@ impl MustGoFirst {
     }
 }
 
-/// A minCompatibility above the target of the rollback.
+/// kube-apiservers report a minimum compatibility version (minCompatibility) that is above the target of the rollback.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TooCompatible {
     pub target: Minor,

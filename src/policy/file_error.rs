@@ -5,7 +5,7 @@ use serde::de::DeserializeOwned;
 use serde_saphyr::Error;
 use serde_saphyr::options::DuplicateKeyPolicy;
 
-use crate::typed_words::nearest;
+use crate::typed_words::most_similar_word;
 use crate::yaml::Limit;
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -19,17 +19,17 @@ pub enum FileError {
     },
     #[error("the {what} {file}, line {line}, column {column}: {reason}")]
     At {
-        /// The kind of file.
+        /// The kind of file, such as "policy file".
         what: &'static str,
         file: String,
         line: u64,
         column: u64,
         reason: String,
     },
-    /// An error whose place is unknown.
+    /// An error for which no line and column are known.
     #[error("the {what} {file}: {reason}")]
     Whole {
-        /// The kind of file.
+        /// The kind of file, such as "policy file".
         what: &'static str,
         file: String,
         reason: String,
@@ -56,43 +56,46 @@ impl InputFile<'_> {
 
     /// The documents of a text in YAML or JSON, without the empty ones.
     pub(super) fn parse_documents<T: DeserializeOwned>(&self, text: &str) -> Result<Vec<T>, FileError> {
-        serde_saphyr::from_multiple_with_options(text, crate::yaml::options(DuplicateKeyPolicy::Error))
-            .map_err(|error| {
-                let error = error.without_snippet();
-                let place = error.location().map(|at| (at.line(), at.column()));
-                let reason = self.describe_error(error, &ErrorPlace::new(text, place.unwrap_or_default()));
-                match place {
-                    Some((line, column)) => self.error_at(line, column, &reason),
-                    None => self.error_without_place(&reason),
-                }
-            })
+        serde_saphyr::from_multiple_with_options(
+            text,
+            crate::yaml::parser_options_with_limits(DuplicateKeyPolicy::Error),
+        )
+        .map_err(|error| {
+            let error = error.without_snippet();
+            let place = error.location().map(|at| (at.line(), at.column()));
+            let reason = self.describe_error(error, &ErrorPlace::new(text, place.unwrap_or_default()));
+            match place {
+                Some((line, column)) => self.error_at(line, column, &reason),
+                None => self.error_without_place(&reason),
+            }
+        })
     }
 
-    fn describe_error(&self, error: &Error, spot: &ErrorPlace<'_>) -> String {
+    fn describe_error(&self, error: &Error, place: &ErrorPlace<'_>) -> String {
         let takes = |field: Option<&str>, what: &str| match field {
             Some(field) => format!("{field} takes {what}"),
             None => format!("the file takes {}", self.takes),
         };
-        if let Some(limit) = Limit::of(error) {
+        if let Some(limit) = Limit::from_parser_error(error) {
             return format!("it {limit}");
         }
-        if let Some(cause) = spot.paste_error_message() {
+        if let Some(cause) = place.message_for_copy_paste_mistake() {
             return cause.to_owned();
         }
         match error {
-            Error::AliasError { error, .. } => self.describe_error(error, spot),
+            Error::AliasError { error, .. } => self.describe_error(error, place),
             // This message comes from one of our own types, so it needs no rewording.
             Error::Message { msg, .. } => msg.clone(),
             Error::SerdeUnknownField { field, expected, .. } => unknown_name_message("field", field, expected),
-            Error::SerdeUnknownVariant { variant, .. } if variant == "~" => spot.empty_value_message(),
+            Error::SerdeUnknownVariant { variant, .. } if variant == "~" => place.empty_value_message(),
             Error::SerdeUnknownVariant { variant, expected, .. } => unknown_name_message("value", variant, expected),
             Error::SerdeMissingField { field, .. } => format!("the field {field} is missing"),
             Error::SerdeInvalidType { expected, .. } | Error::SerdeInvalidValue { expected, .. } => {
-                takes(spot.field_here().or_else(|| spot.field_before()), expected)
+                takes(place.field_name_at_error().or_else(|| place.field_name_before_error()), expected)
             }
-            Error::NullIntoString { .. } => spot.empty_value_message(),
+            Error::NullIntoString { .. } => place.empty_value_message(),
             Error::Unexpected { expected, .. } => takes(
-                spot.field_before(),
+                place.field_name_before_error(),
                 match *expected {
                     "sequence start" => "a list, such as [a, b]",
                     "mapping start" => "entries with fields, each written as name: value",
@@ -101,7 +104,7 @@ impl InputFile<'_> {
             ),
             Error::ExpectedStringKeyForExternallyTaggedEnum { .. }
             | Error::ExternallyTaggedEnumExpectedScalarOrMapping { .. } => {
-                takes(spot.field_before(), "a single value")
+                takes(place.field_name_before_error(), "a single value")
             }
             Error::DuplicateMappingKey { key, .. } => format!(
                 "{} is given twice; if another entry starts here, a \"- \" or a line \"---\" is missing before it",
@@ -141,7 +144,7 @@ impl InputFile<'_> {
 }
 
 fn unknown_name_message(kind_of_name: &str, typed: &str, known: &[&str]) -> String {
-    let advice = match nearest(&typed.to_lowercase(), known.iter().copied()) {
+    let advice = match most_similar_word(&typed.to_lowercase(), known.iter().copied()) {
         Some(near) => format!("write {near}"),
         None => format!("use one of {}", known.join(", ")),
     };
@@ -164,13 +167,13 @@ impl<'a> ErrorPlace<'a> {
     }
 
     /// The name of the field that starts at the place of the error.
-    fn field_here(&self) -> Option<&'a str> {
+    fn field_name_at_error(&self) -> Option<&'a str> {
         let name = self.after.split_once(':')?.0.trim_matches('"');
         is_field_name(name).then_some(name)
     }
 
     /// The name of the last field before the place of the error.
-    fn field_before(&self) -> Option<&'a str> {
+    fn field_name_before_error(&self) -> Option<&'a str> {
         // The YAML library reports an empty value at the colon of its field.
         let colon = self.after.starts_with(':').then_some(self.before.len());
         let colons = self.before.rmatch_indices(':').map(|(at, _)| at);
@@ -184,12 +187,12 @@ impl<'a> ErrorPlace<'a> {
     fn empty_value_message(&self) -> String {
         format!(
             "{} has an empty value; fill it in",
-            self.field_before().unwrap_or("an entry")
+            self.field_name_before_error().unwrap_or("an entry")
         )
     }
 
     /// The message for a typical paste error in this line, such as a code fence, a tab or a no-break space.
-    fn paste_error_message(&self) -> Option<&'static str> {
+    fn message_for_copy_paste_mistake(&self) -> Option<&'static str> {
         let start = self.before.rsplit('\n').next().unwrap_or_default();
         let line = format!("{start}{}", self.after.lines().next().unwrap_or_default());
         let indent = &line[..line.len() - line.trim_start().len()];

@@ -10,22 +10,22 @@ use super::waivers::Acceptance;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Capability, Gap, GapReason};
-use crate::inventory::{Inventory, Unread};
+use crate::inventory::{Inventory, UnreadVersionEffect};
 
-/// The result of the gate.
+/// Whether the run passes, with its exit code and the options that decided it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Gate {
     /// The lowest severity that fails the gate; `None` for `--fail-on never`.
     pub fail_on: Option<Severity>,
-    /// Whether the gate ignores required gaps.
+    /// Whether the gate passes although data that the verdict needs is missing (`--allow-incomplete`).
     pub allow_incomplete: bool,
     pub passed: bool,
     pub exit_code: u8,
 }
 
 impl Gate {
-    /// The threshold without `--fail-on`.
+    /// The lowest severity that fails the gate if `--fail-on` is not given.
     pub const fn default_threshold(has_target: bool) -> Severity {
         if has_target {
             Severity::Blocker
@@ -34,7 +34,8 @@ impl Gate {
         }
     }
 
-    /// The gate for a judgement, by its worst finding.
+    /// Decides whether the run passes: by the severity of its `worst` finding against `threshold`, by missing data, and
+    /// by whether the target could be checked.
     pub fn new(
         threshold: Option<Severity>,
         allow_incomplete: bool,
@@ -57,7 +58,7 @@ impl Gate {
         }
     }
 
-    pub(crate) const fn with_result(self, passed: bool) -> Self {
+    pub(crate) const fn with_passed_and_exit_code(self, passed: bool) -> Self {
         let exit_code = if passed { 0 } else { 2 };
         Self {
             passed,
@@ -66,7 +67,8 @@ impl Gate {
         }
     }
 
-    /// Whether a gap fails the gate. A target that cannot be judged passes only with `--fail-on never`.
+    /// Whether this missing data or unchecked target fails the gate. A target that cannot be checked passes only with
+    /// `--fail-on never`.
     pub(crate) fn fails_on_gap(self, gap: &Gap) -> bool {
         let is_let_pass = self.allow_incomplete && gap.capability() != Capability::Target;
         gap.required && self.fail_on.is_some() && !is_let_pass
@@ -78,7 +80,7 @@ impl Gate {
     }
 }
 
-/// The verdict: blocked with any blocker, else unknown with any required gap, else ready.
+/// The verdict: blocked if there is a blocker, else unknown if anything required was not assessed, else ready.
 pub(super) fn verdict(findings: &[Finding], gaps: &[Gap]) -> Verdict {
     if findings
         .iter()
@@ -92,12 +94,13 @@ pub(super) fn verdict(findings: &[Finding], gaps: &[Gap]) -> Verdict {
     }
 }
 
-/// Whether today's state is within the policy, whatever the target is.
+/// Whether today's state is within the policy, whatever the target is; `None` if no violation was found but versions are
+/// missing.
 pub(super) fn is_in_policy_today(findings: &[Finding], gaps: &[Gap]) -> Option<bool> {
     if findings.iter().any(Finding::is_out_of_policy_today) {
         return Some(false);
     }
-    (!gaps.iter().any(Gap::hides_versions)).then_some(true)
+    (!gaps.iter().any(Gap::is_required_and_hides_versions)).then_some(true)
 }
 
 /// The lowest severity that fails the gate; `None` for `--fail-on never`.
@@ -109,7 +112,7 @@ pub(super) const fn lowest_failing_severity(fail_on: Option<FailOn>, has_target:
     }
 }
 
-/// The result of the gate. Accepted findings are ignored; gaps cannot be accepted.
+/// Decides whether the run passes. Findings that waivers cover are ignored; missing data cannot be waived.
 pub(super) fn decide_gate(
     question: &Question,
     findings: &[Finding],
@@ -117,7 +120,7 @@ pub(super) fn decide_gate(
     gaps: &[Gap],
     verdict: Verdict,
 ) -> Gate {
-    let threshold = lowest_failing_severity(question.fail_on, question.is_about_a_move());
+    let threshold = lowest_failing_severity(question.fail_on, question.asks_for_upgrade_or_rollback());
     let counting = findings.iter().filter(|finding| !accepted.covers(finding));
     let worst = counting.map(|finding| finding.severity).max();
     // If the blockers are accepted, a required gap still counts, although the verdict is not unknown.
@@ -126,26 +129,27 @@ pub(super) fn decide_gate(
     Gate::new(threshold, question.allow_incomplete, worst, gaps, verdict)
 }
 
-/// The gap that must be added if an inventory has something unread and no required gap for it.
+/// A [`Gap`] (a record of missing data) for a required version that was not read, if the inventory records none yet.
 ///
-/// Collectors and readers normally add these gaps, with the command that closes them. This one is a safeguard: however
-/// an inventory was made, nothing unread may count as judged.
-pub(super) fn gap_for_unread_data_without_own_gap(
+/// Collectors and readers normally record missing data, with the command that supplies it. This is a safeguard: however
+/// an inventory was made, nothing that was not read may count as checked.
+pub(super) fn fallback_gap_for_missing_data(
     inventory: &Inventory,
     apiservers: Option<Apiservers>,
 ) -> Option<Gap> {
-    if inventory.gaps.iter().any(Gap::hides_versions) {
+    if inventory.gaps.iter().any(Gap::is_required_and_hides_versions) {
         return None;
     }
-    let reason = first_unread_reason(inventory, apiservers)?;
+    let reason = reason_for_first_missing_data(inventory, apiservers)?;
     Some(Gap {
         partial: inventory.has_any_version(),
         ..Gap::new(true, reason)
     })
 }
 
-/// The first required thing that the inventory shows to be unread, as the reason for a gap.
-fn first_unread_reason(inventory: &Inventory, apiservers: Option<Apiservers>) -> Option<GapReason> {
+/// The first kind of required data that the inventory lacks: the server version, a component's version, any node to
+/// check, or a kubelet's version.
+fn reason_for_first_missing_data(inventory: &Inventory, apiservers: Option<Apiservers>) -> Option<GapReason> {
     if apiservers.is_none() {
         return Some(GapReason::NoServerVersion {
             reported: inventory.server_version.clone(),
@@ -168,7 +172,7 @@ fn first_unread_reason(inventory: &Inventory, apiservers: Option<Apiservers>) ->
         .filter(|node| node.is_judged())
         .flat_map(|node| &node.proxies)
         .chain(&inventory.stray_proxies)
-        .filter(|proxy| proxy.version.is_none() && proxy.unread != Some(Unread::Optional));
+        .filter(|proxy| proxy.version.is_none() && proxy.unread != Some(UnreadVersionEffect::Optional));
     for proxy in proxies {
         unread
             .entry(Component::KubeProxy)

@@ -8,33 +8,38 @@ use crate::inventory::version::Minor;
 
 pub(crate) const POLICY_URL: &str = "https://kubernetes.io/releases/version-skew-policy/";
 
-/// A row of the policy: how far apart two components may be.
+/// One limit of a skew policy: how many minors older or newer a component may be than a reference component.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SkewLimit {
     pub component: Component,
     pub reference: Component,
     pub older: u16,
     pub newer: u16,
-    /// The first minor of the component that the row applies to.
+    /// The first minor of the component that this limit applies to.
     pub from: Minor,
-    /// The last minor of the component that the row applies to, included; `None` if there is no end.
+    /// The last minor of the component that this limit applies to, included; `None` if there is no end.
     pub to: Option<Minor>,
     /// The link to the section of the policy that sets this limit.
     pub source: Cow<'static, str>,
 }
 
 impl SkewLimit {
-    /// Whether the row applies to `component` at the minor `component_minor`, compared with `reference`.
-    pub(super) fn is_for(&self, component: Component, reference: Component, component_minor: Minor) -> bool {
+    /// Whether this limit is about the skew between `component` at `component_minor` and the component `compared_with`.
+    pub(super) fn applies_to(
+        &self,
+        component: Component,
+        compared_with: Component,
+        component_minor: Minor,
+    ) -> bool {
         self.component == component
-            && self.reference == reference
+            && self.reference == compared_with
             && self.from <= component_minor
             && self.to.is_none_or(|to| component_minor <= to)
     }
 }
 
 const FIRST: Minor = Minor::new(0);
-/// From this minor on, a kubelet or kube-proxy may be three minors behind.
+/// From this minor on, a kubelet or kube-proxy may be three minors behind kube-apiserver.
 const N3: Minor = Minor::new(25);
 const BEFORE_N3: Option<Minor> = Some(Minor::new(24));
 
@@ -147,7 +152,8 @@ pub(crate) const UPSTREAM: &[SkewLimit] = &[
     },
 ];
 
-/// By how many minors a kubelet or kube-proxy may be below the highest minCompatibility. Managers may not be below it.
+/// By how many minors a kubelet or kube-proxy may be below the highest minCompatibility version that a kube-apiserver
+/// reports. Controller managers and schedulers may not be below it.
 /// <https://github.com/kubernetes/enhancements/tree/master/keps/sig-architecture/4330-compatibility-versions>
 pub(crate) const NODE_UNDER_MIN_COMPATIBILITY: u16 = 2;
 
@@ -163,13 +169,15 @@ pub fn floor(component: Component, min_compatibility: Minor) -> Option<Minor> {
     }
 }
 
-/// The row for `component` at the minor `component_minor`, compared with `reference`.
-pub(crate) fn limit(
-    rows: &[SkewLimit],
+/// The first of `limits` that is about the skew between `component` at `component_minor` and the component
+/// `compared_with`.
+pub(crate) fn find_skew_limit(
+    limits: &[SkewLimit],
     component: Component,
-    reference: Component,
+    compared_with: Component,
     component_minor: Minor,
 ) -> Option<&SkewLimit> {
-    rows.iter()
-        .find(|row| row.is_for(component, reference, component_minor))
+    limits
+        .iter()
+        .find(|row| row.applies_to(component, compared_with, component_minor))
 }

@@ -8,33 +8,34 @@ use super::skew_policy::Policy;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{KubeProxy, Node, ProxyUnit, Unread};
-use crate::platforms::Spec;
+use crate::inventory::{KubeProxy, Node, ProxyUpgradeUnit, UnreadVersionEffect};
+use crate::platforms::PlatformSpec;
 
-/// The number of minors that are shown without a target.
+/// How many future control plane minors the table of nodes shows if there is no target.
 const PREVIEW_MINORS: usize = 3;
 
-/// The platform's minors on the way to `target`, or those of the preview.
-pub(super) fn column_minors(
-    (apiservers, platform): (Option<Apiservers>, &Spec),
+/// The control plane minors to check the nodes against: those that the platform offers on the way to `target`. Without a
+/// target, the next few if `lists_next_few_if_no_target`, else none.
+pub(super) fn future_control_plane_minors(
+    (apiservers, platform): (Option<Apiservers>, &PlatformSpec),
     target: Option<Minor>,
-    preview: bool,
+    lists_next_few_if_no_target: bool,
 ) -> Vec<Minor> {
     let newer = apiservers
         .into_iter()
-        .flat_map(|it| platform.releases_after(it.lo));
+        .flat_map(|it| platform.offered_minors_after(it.lo));
     match target {
         Some(target) => newer.take_while(|it| *it <= target).collect(),
-        None if preview => newer.take(PREVIEW_MINORS).collect(),
+        None if lists_next_few_if_no_target => newer.take(PREVIEW_MINORS).collect(),
         None => Vec::new(),
     }
 }
 
-/// What the cells of a node depend on: its minors, and what is unread.
+/// The minors of a node's kubelet and kube-proxies, where known. The node's skew is computed from these alone.
 struct NodeMinors {
     kubelet: Option<Minor>,
     proxies: Vec<ProxyMinor>,
-    /// Whether the kubelet is upgraded together with its kube-apiserver in the hop.
+    /// Whether the kubelet is upgraded together with the kube-apiserver on its node, in a control plane upgrade.
     is_bound: bool,
 }
 
@@ -42,20 +43,23 @@ struct NodeMinors {
 enum ProxyMinor {
     Minor {
         own: Minor,
-        /// Whether the kube-proxy is upgraded together with its kube-apiserver in the hop.
+        /// Whether the kube-proxy is upgraded together with the kube-apiserver on its node, in a control plane upgrade.
         is_bound: bool,
     },
-    Unread(Unread),
+    Unread(UnreadVersionEffect),
 }
 
 impl NodeMinors {
-    fn of(node: &Node, version: fn(&KubeProxy) -> Option<&Version>) -> Self {
-        let proxies = node.proxies.iter().map(|proxy| match version(proxy) {
+    fn of_kubelet_and_kube_proxies(
+        node: &Node,
+        kube_proxy_version: fn(&KubeProxy) -> Option<&Version>,
+    ) -> Self {
+        let proxies = node.proxies.iter().map(|proxy| match kube_proxy_version(proxy) {
             Some(version) => ProxyMinor::Minor {
                 own: version.minor(),
-                is_bound: node.is_bound() && proxy.unit == ProxyUnit::Static,
+                is_bound: node.is_bound() && proxy.unit == ProxyUpgradeUnit::Static,
             },
-            None => ProxyMinor::Unread(proxy.unread.unwrap_or(Unread::Required)),
+            None => ProxyMinor::Unread(proxy.unread.unwrap_or(UnreadVersionEffect::Required)),
         });
         let mut proxies: Vec<ProxyMinor> = proxies.collect();
         proxies.sort_unstable();
@@ -67,15 +71,15 @@ impl NodeMinors {
         }
     }
 
-    /// The node's minors after the components that move with its kube-apiserver have moved; `moved` returns their new
-    /// minor.
-    fn after_control_plane_move(&self, moved: impl Fn(Minor) -> Minor) -> Self {
+    /// The node's minors after an upgrade or rollback of the control plane. Only components that change together with the
+    /// node's kube-apiserver differ; `new_minor_for` maps their current minor to the new one.
+    fn after_control_plane_version_change(&self, new_minor_for: impl Fn(Minor) -> Minor) -> Self {
         let kubelet = self
             .kubelet
-            .map(|own| if self.is_bound { moved(own) } else { own });
+            .map(|own| if self.is_bound { new_minor_for(own) } else { own });
         let proxies = self.proxies.iter().map(|proxy| match *proxy {
             ProxyMinor::Minor { own, is_bound: true } => ProxyMinor::Minor {
-                own: moved(own),
+                own: new_minor_for(own),
                 is_bound: true,
             },
             proxy => proxy,
@@ -87,7 +91,7 @@ impl NodeMinors {
         }
     }
 
-    fn proxy_minors(&self) -> impl Iterator<Item = Minor> {
+    fn known_kube_proxy_minors(&self) -> impl Iterator<Item = Minor> {
         self.proxies.iter().filter_map(|proxy| match proxy {
             ProxyMinor::Minor { own, .. } => Some(*own),
             ProxyMinor::Unread(_) => None,
@@ -95,59 +99,63 @@ impl NodeMinors {
     }
 }
 
-/// Computes the row of each node in the matrix.
-pub(super) struct Matrix<'a> {
+/// Computes the skew of each node against today's control plane, and against each minor that the control plane may go to.
+pub(super) struct NodeSkewMatrix<'a> {
     policy: &'a Policy,
     apiservers: Option<Apiservers>,
     min_compatibility: Option<Minor>,
     columns: &'a [Minor],
-    /// Whether the columns belong to a rollback.
+    /// Whether the control plane is rolled back to the minors in `columns`, and not upgraded to them.
     goes_back: bool,
 }
 
-impl<'a> Matrix<'a> {
+impl<'a> NodeSkewMatrix<'a> {
     pub(super) fn new(
         policy: &'a Policy,
         apiservers: Option<Apiservers>,
         min_compatibility: Option<Minor>,
-        columns: &'a [Minor],
-        goes_back: bool,
+        future_apiserver_minors: &'a [Minor],
+        is_rollback: bool,
     ) -> Self {
         Self {
             policy,
             apiservers,
             min_compatibility,
-            columns,
-            goes_back,
+            columns: future_apiserver_minors,
+            goes_back: is_rollback,
         }
     }
 
-    /// The row of `node` for an upgrade to `target`.
-    pub(super) fn row(&self, node: &Node, target: Option<Minor>) -> AssessedNode {
+    /// The skew of `node` today and at each future control plane minor, and whether its kubelet is below `target`.
+    pub(super) fn assess_node(&self, node: &Node, target: Option<Minor>) -> AssessedNode {
         if !node.is_judged() {
-            return self.row_of_unjudged_node(node);
+            return self.assessment_of_virtual_or_excluded_node(node);
         }
-        let minors = NodeMinors::of(node, |it| it.version.as_ref());
-        let coming = NodeMinors::of(node, KubeProxy::running_or_starting_version);
+        let minors = NodeMinors::of_kubelet_and_kube_proxies(node, |it| it.version.as_ref());
+        let coming = NodeMinors::of_kubelet_and_kube_proxies(node, KubeProxy::running_or_starting_version);
         let lagging = match (minors.kubelet, target) {
             (Some(kubelet), Some(target)) => kubelet < target && !minors.is_bound,
             _ => false,
         };
         let kubelet = minors.kubelet;
-        let pair_distance =
-            kubelet.and_then(|kubelet| minors.proxy_minors().map(|minor| minor.distance(kubelet)).max());
+        let pair_distance = kubelet.and_then(|kubelet| {
+            minors
+                .known_kube_proxy_minors()
+                .map(|minor| minor.distance(kubelet))
+                .max()
+        });
         let good_until = |minors: &NodeMinors| {
             let own = self.policy.good_until(Component::Kubelet, kubelet?);
             let proxies = minors
-                .proxy_minors()
+                .known_kube_proxy_minors()
                 .map(|it| self.policy.good_until(Component::KubeProxy, it));
             Some(proxies.fold(own, Minor::min))
         };
         let hops = self.columns.iter().map(|&column| {
             if self.goes_back {
-                self.cell_after_rollback(&minors, column)
+                self.node_skew_after_rollback(&minors, column)
             } else {
-                self.cell_after_hop(&coming, column)
+                self.node_skew_after_upgrade(&coming, column)
             }
         });
         AssessedNode {
@@ -156,12 +164,12 @@ impl<'a> Matrix<'a> {
             lagging,
             left_behind: false,
             is_out_today: matches!((good_until(&minors), self.apiservers), (Some(until), Some(at)) if until < at.hi),
-            now: self.cell_today(&minors),
+            now: self.node_skew_today(&minors),
             hops: hops.collect(),
         }
     }
 
-    fn row_of_unjudged_node(&self, node: &Node) -> AssessedNode {
+    fn assessment_of_virtual_or_excluded_node(&self, node: &Node) -> AssessedNode {
         let cell = Cell {
             state: CellState::NotJudged,
             kubelet: None,
@@ -183,7 +191,7 @@ impl<'a> Matrix<'a> {
         }
     }
 
-    fn cell_today(&self, minors: &NodeMinors) -> Cell {
+    fn node_skew_today(&self, minors: &NodeMinors) -> Cell {
         let Some(at) = self.apiservers else {
             return Cell {
                 state: CellState::Unknown,
@@ -193,60 +201,75 @@ impl<'a> Matrix<'a> {
                 } else {
                     Half::Unread
                 },
-                reasons: keys_for_unread_kubelet(minors),
+                reasons: finding_keys_if_kubelet_version_unknown(minors),
             };
         };
-        let column = ControlPlaneColumn {
+        let column = ComparedControlPlane {
             min_compatibility: self.min_compatibility,
-            ..ControlPlaneColumn::with_rules_about_today(at)
+            ..ComparedControlPlane::with_rule_keys_for_todays_skew(at)
         };
-        self.cell(minors, &column)
+        self.node_skew_against_control_plane(minors, &column)
     }
 
-    fn cell_after_hop(&self, minors: &NodeMinors, minor: Minor) -> Cell {
-        let today = self.apiservers.unwrap_or(Apiservers::all_at(minor));
+    fn node_skew_after_upgrade(&self, minors: &NodeMinors, control_plane_minor: Minor) -> Cell {
+        let today = self.apiservers.unwrap_or(Apiservers::all_at(control_plane_minor));
         let at = Apiservers {
-            lo: minor,
-            hi: minor.max(today.hi),
+            lo: control_plane_minor,
+            hi: control_plane_minor.max(today.hi),
         };
         // A minor below today's newest apiserver requires nothing of the nodes that today does not.
-        let post = minor >= today.hi;
-        let mut column = ControlPlaneColumn::with_rules_about_today(at);
+        let post = control_plane_minor >= today.hi;
+        let mut column = ComparedControlPlane::with_rule_keys_for_todays_skew(at);
         if post {
             column.kubelet_behind = rules::post_upgrade::KUBELET.name;
             column.kube_proxy_behind = rules::post_upgrade::KUBE_PROXY.name;
         }
-        self.cell(&minors.after_control_plane_move(|own| own.max(minor)), &column)
+        self.node_skew_against_control_plane(
+            &minors.after_control_plane_version_change(|own| own.max(control_plane_minor)),
+            &column,
+        )
     }
 
-    /// The cell after all kube-apiservers have gone back to `minor`. A kube-apiserver that is already older keeps its
-    /// minor.
-    fn cell_after_rollback(&self, minors: &NodeMinors, minor: Minor) -> Cell {
-        let lo = self.apiservers.map_or(minor, |today| today.lo.min(minor));
-        let column = ControlPlaneColumn {
+    /// The node's skew after all kube-apiservers were rolled back to `control_plane_minor`. A kube-apiserver that is
+    /// already older keeps its minor.
+    fn node_skew_after_rollback(&self, minors: &NodeMinors, control_plane_minor: Minor) -> Cell {
+        let lo = self
+            .apiservers
+            .map_or(control_plane_minor, |today| today.lo.min(control_plane_minor));
+        let column = ComparedControlPlane {
             kubelet_newer: rules::rollback::KUBELET.name,
             kube_proxy_newer: rules::rollback::KUBE_PROXY.name,
-            ..ControlPlaneColumn::with_rules_about_today(Apiservers { lo, hi: minor })
+            ..ComparedControlPlane::with_rule_keys_for_todays_skew(Apiservers {
+                lo,
+                hi: control_plane_minor,
+            })
         };
-        self.cell(&minors.after_control_plane_move(|own| own.min(minor)), &column)
+        self.node_skew_against_control_plane(
+            &minors.after_control_plane_version_change(|own| own.min(control_plane_minor)),
+            &column,
+        )
     }
 
-    fn cell(&self, minors: &NodeMinors, column: &ControlPlaneColumn) -> Cell {
-        let mut reasons = keys_for_unread_kubelet(minors);
+    fn node_skew_against_control_plane(
+        &self,
+        minors: &NodeMinors,
+        control_plane: &ComparedControlPlane,
+    ) -> Cell {
+        let mut reasons = finding_keys_if_kubelet_version_unknown(minors);
         let kubelet = minors.kubelet.map_or(CellState::Unknown, |minor| {
-            self.component_state(Component::Kubelet, minor, column, &mut reasons)
+            self.skew_state_of_component(Component::Kubelet, minor, control_plane, &mut reasons)
         });
         let mut proxy = (CellState::NotJudged, Half::Absent);
         for running in &minors.proxies {
             let half = match running {
                 ProxyMinor::Minor { own, .. } => (
-                    self.component_state(Component::KubeProxy, *own, column, &mut reasons),
-                    Half::Behind(own.behind(column.at.hi)),
+                    self.skew_state_of_component(Component::KubeProxy, *own, control_plane, &mut reasons),
+                    Half::Behind(own.behind(control_plane.at.hi)),
                 ),
-                ProxyMinor::Unread(Unread::Required) => (CellState::Unknown, Half::Unread),
-                ProxyMinor::Unread(Unread::Optional) => (CellState::NotJudged, Half::Unread),
+                ProxyMinor::Unread(UnreadVersionEffect::Required) => (CellState::Unknown, Half::Unread),
+                ProxyMinor::Unread(UnreadVersionEffect::Optional) => (CellState::NotJudged, Half::Unread),
             };
-            if is_worse(half, proxy) {
+            if is_worse_kube_proxy_skew(half, proxy) {
                 proxy = half;
             }
         }
@@ -254,40 +277,42 @@ impl<'a> Matrix<'a> {
         reasons.dedup();
         Cell {
             state: kubelet.min(proxy.0),
-            kubelet: minors.kubelet.map(|minor| minor.behind(column.at.hi)),
+            kubelet: minors.kubelet.map(|minor| minor.behind(control_plane.at.hi)),
             kube_proxy: proxy.1,
             reasons,
         }
     }
 
-    fn component_state(
+    fn skew_state_of_component(
         &self,
         component: Component,
         component_minor: Minor,
-        column: &ControlPlaneColumn,
-        reasons: &mut Vec<String>,
+        control_plane: &ComparedControlPlane,
+        broken_rule_keys: &mut Vec<String>,
     ) -> CellState {
-        let Apiservers { lo, hi } = column.at;
+        let Apiservers { lo, hi } = control_plane.at;
         let is_kubelet = component == Component::Kubelet;
-        let newer = self.policy.is_newer(component, component_minor, lo);
+        let newer = self
+            .policy
+            .is_too_new_for_apiserver(component, component_minor, lo);
         if newer {
             let key = if is_kubelet {
-                column.kubelet_newer
+                control_plane.kubelet_newer
             } else {
-                column.kube_proxy_newer
+                control_plane.kube_proxy_newer
             };
-            reasons.push(key.to_owned());
+            broken_rule_keys.push(key.to_owned());
         }
         if self
             .policy
-            .is_behind_today(component, component_minor, hi, column.min_compatibility)
+            .is_behind_today(component, component_minor, hi, control_plane.min_compatibility)
         {
             let key = if is_kubelet {
-                column.kubelet_behind
+                control_plane.kubelet_behind
             } else {
-                column.kube_proxy_behind
+                control_plane.kube_proxy_behind
             };
-            reasons.push(key.to_owned());
+            broken_rule_keys.push(key.to_owned());
             CellState::Behind
         } else if newer {
             CellState::Newer
@@ -299,8 +324,9 @@ impl<'a> Matrix<'a> {
     }
 }
 
-/// The apiservers of a column, and the rules that a node breaks if it is behind or newer.
-struct ControlPlaneColumn {
+/// A state of the control plane that nodes are compared with: the kube-apiserver minors, and the keys of the rules that a
+/// node breaks if it is too old or too new for them.
+struct ComparedControlPlane {
     at: Apiservers,
     min_compatibility: Option<Minor>,
     kubelet_behind: &'static str,
@@ -309,11 +335,12 @@ struct ControlPlaneColumn {
     kube_proxy_newer: &'static str,
 }
 
-impl ControlPlaneColumn {
-    /// A column for the rules about today.
-    const fn with_rules_about_today(at: Apiservers) -> Self {
+impl ComparedControlPlane {
+    /// A control plane with these kube-apiservers to compare nodes with. A node that is too old or too new for it is
+    /// reported under the rules about today's skew, and not under those about an upgrade or a rollback.
+    const fn with_rule_keys_for_todays_skew(apiservers: Apiservers) -> Self {
         Self {
-            at,
+            at: apiservers,
             min_compatibility: None,
             kubelet_behind: rules::behind::KUBELET.name,
             kube_proxy_behind: rules::behind::KUBE_PROXY.name,
@@ -323,7 +350,7 @@ impl ControlPlaneColumn {
     }
 }
 
-fn keys_for_unread_kubelet(minors: &NodeMinors) -> Vec<String> {
+fn finding_keys_if_kubelet_version_unknown(minors: &NodeMinors) -> Vec<String> {
     match minors.kubelet {
         None => vec![rules::nodes::KUBELET_UNPARSEABLE.name.to_owned()],
         Some(_) => Vec::new(),
@@ -332,7 +359,7 @@ fn keys_for_unread_kubelet(minors: &NodeMinors) -> Vec<String> {
 
 /// Whether `one` is a worse result for a kube-proxy than `other`: by state, then by the larger distance, and any distance
 /// is worse than none.
-fn is_worse(one: (CellState, Half), other: (CellState, Half)) -> bool {
+fn is_worse_kube_proxy_skew(one: (CellState, Half), other: (CellState, Half)) -> bool {
     let distance = |half: Half| match half {
         Half::Absent => (0, 0),
         Half::Unread => (1, 0),

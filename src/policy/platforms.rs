@@ -9,16 +9,17 @@ use super::skew_policy::{Policy, PolicyKind, StricterLimit};
 use crate::inventory::Inventory;
 use crate::inventory::version::Minor;
 use crate::platforms::LimitRow;
-pub use crate::platforms::{LIMITS, Limits};
+pub use crate::platforms::{LIMITS, PlatformLimits};
 
 /// `--policy`, or the policy of a `--policy-file`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum PolicyChoice {
-    /// The platform's policy, if the platform was detected and its source is confirmed; else upstream's.
+    /// The limits of the detected platform, as far as their source is confirmed; without any, the upstream Kubernetes
+    /// policy.
     #[default]
     Auto,
     Upstream,
-    /// The policy of the named platform, including rows with an unconfirmed source.
+    /// The policy of the named platform, including limits whose source is unconfirmed.
     Named(&'static str),
     File(Policy),
 }
@@ -40,10 +41,10 @@ pub fn names() -> impl Iterator<Item = &'static str> {
         .chain(LIMITS.iter().map(|platform| platform.name))
 }
 
-/// The policy for this cluster.
+/// The skew policy that `choice` selects for this cluster; for `auto`, that depends on the detected platform.
 pub fn choose(choice: &PolicyChoice, inventory: &Inventory) -> Policy {
     match choice {
-        PolicyChoice::Auto => detected_policy(inventory).unwrap_or_default(),
+        PolicyChoice::Auto => policy_of_detected_platform(inventory).unwrap_or_default(),
         PolicyChoice::Upstream => Policy::upstream(),
         PolicyChoice::Named(name) => limits_of_platform(name).map_or_else(Policy::upstream, |platform| {
             policy_of_platform(platform, |_| true)
@@ -52,16 +53,16 @@ pub fn choose(choice: &PolicyChoice, inventory: &Inventory) -> Policy {
     }
 }
 
-fn limits_of_platform(name: &str) -> Option<&'static Limits> {
+fn limits_of_platform(name: &str) -> Option<&'static PlatformLimits> {
     LIMITS.iter().find(|platform| platform.name == name)
 }
 
-/// The policy of a platform, with the selected rows.
-fn policy_of_platform(platform: &Limits, rows: impl Fn(&LimitRow) -> bool) -> Policy {
+/// The skew policy of a platform, with only those of its limits that pass `includes_limit`.
+fn policy_of_platform(platform: &PlatformLimits, includes_limit: impl Fn(&LimitRow) -> bool) -> Policy {
     let stricter = platform
         .rows
         .iter()
-        .filter(|row| rows(row))
+        .filter(|row| includes_limit(row))
         .map(|row| StricterLimit {
             limit: SkewLimit {
                 component: row.component,
@@ -88,8 +89,8 @@ fn policy_of_platform(platform: &Limits, rows: impl Fn(&LimitRow) -> bool) -> Po
     }
 }
 
-/// The policy of the detected platform, if it has confirmed rows.
-fn detected_policy(inventory: &Inventory) -> Option<Policy> {
+/// The skew policy of the detected platform, with only the limits whose source is confirmed; `None` if there are none.
+fn policy_of_detected_platform(inventory: &Inventory) -> Option<Policy> {
     let detected = inventory.distribution.as_ref()?;
     let mut policy = policy_of_platform(limits_of_platform(detected.platform.name())?, |row| row.confirmed);
     policy.detected_from = Some(detected.mark.clone());

@@ -223,8 +223,9 @@ pub fn from_text(file: &str, text: &str) -> Result<Policy, FileError> {
     }
 }
 
-/// A warning for each limit that no cluster can keep during an upgrade. Such a limit still judges the cluster as it is.
-pub(crate) fn warnings(policy: &Policy) -> Vec<String> {
+/// A warning for each skew limit with `older: 0` that no upgrade can keep, because the two components are not upgraded at
+/// the same moment. Such a limit is still checked against the cluster as it is.
+pub(crate) fn warnings_about_impossible_limits(policy: &Policy) -> Vec<String> {
     let lockstep = policy.stricter.iter().map(|row| &row.limit);
     let warnings = lockstep.filter(|limit| limit.older == 0).filter_map(|limit| {
         let why = match (limit.component, limit.reference) {
@@ -240,8 +241,9 @@ pub(crate) fn warnings(policy: &Policy) -> Vec<String> {
     warnings.collect()
 }
 
-/// A gap for each minor of a policy file that has lost its last zero in YAML (1.3 for 1.30), because the limit then
-/// applies to other clusters than were meant, or to none. Such a file must still open, so it is no error.
+/// A [`Gap`] (something not assessed) for each minor in a policy file that has lost its last zero in YAML (1.3 for 1.30).
+/// The limit then applies to other clusters than were meant, or to none. Such a file must still be accepted, so this is
+/// not an error.
 pub(super) fn gaps_for_minors_missing_trailing_zero(policy: &Policy) -> Vec<Gap> {
     let limits = policy
         .stricter
@@ -292,7 +294,7 @@ fn into_policy(file: PolicyFile) -> Policy {
     }
 }
 
-fn into_stricter_limit(limit: LimitFields, source: &str) -> StricterLimit {
+fn into_stricter_limit(limit: LimitFields, default_source_url: &str) -> StricterLimit {
     let minor = |text: Option<MinorText>| text.map(|MinorText(minor)| minor);
     StricterLimit {
         limit: SkewLimit {
@@ -311,7 +313,7 @@ fn into_stricter_limit(limit: LimitFields, source: &str) -> StricterLimit {
             newer: 0,
             from: minor(limit.from).unwrap_or(Minor::new(0)),
             to: minor(limit.to),
-            source: Cow::Owned(limit.source.unwrap_or_else(|| source.to_owned())),
+            source: Cow::Owned(limit.source.unwrap_or_else(|| default_source_url.to_owned())),
         },
         server: ServerMinors::Every {
             from: minor(limit.server_from).unwrap_or(Minor::new(0)),
@@ -349,8 +351,11 @@ mod tests {
         );
         assert!(policy.is_behind(Component::Kubelet, m(28), m(30)));
         assert!(!policy.is_behind(Component::Kubelet, m(29), m(30)));
-        assert!(policy.is_pair_apart(m(30), m(28)));
-        assert!(!policy.is_pair_apart(m(24), m(22)), "1.24 is before 1.25");
+        assert!(policy.is_kube_proxy_too_far_from_kubelet(m(30), m(28)));
+        assert!(
+            !policy.is_kube_proxy_too_far_from_kubelet(m(24), m(22)),
+            "1.24 is before 1.25"
+        );
     }
 
     #[test]
@@ -496,7 +501,7 @@ mod tests {
             "component: cloud-controller-manager, older: 0, serverFrom: \"1.30\"",
             "component: kube-proxy, reference: kubelet, older: 0",
         ] {
-            let warnings = warnings(&from_text("mine.yaml", &file(limit)).unwrap());
+            let warnings = warnings_about_impossible_limits(&from_text("mine.yaml", &file(limit)).unwrap());
             std::assert_matches!(&warnings[..], [only] if only.contains("which no upgrade can keep"), "{limit}: {warnings:?}");
         }
         for limit in [
@@ -505,7 +510,7 @@ mod tests {
             "component: kubelet, older: 0",
         ] {
             let policy = from_text("mine.yaml", &file(limit)).unwrap();
-            assert!(warnings(&policy).is_empty(), "{limit}");
+            assert!(warnings_about_impossible_limits(&policy).is_empty(), "{limit}");
         }
     }
 

@@ -8,16 +8,16 @@ use super::waivers::Waivers;
 use crate::inventory::Inventory;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::{Minor, Version};
-use crate::platforms::Spec;
+use crate::platforms::PlatformSpec;
 
 pub(crate) const OLDEST_TARGET: Minor = Minor::new(16);
 
-/// The highest accepted distance of a target from the newest apiserver. A higher one is probably a typing error.
+/// How many minors a target may be above the newest kube-apiserver. A higher target is probably a typing error.
 pub(crate) const FURTHEST_TARGET: u16 = 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Question {
-    /// The target; `None` judges today's state.
+    /// The version to upgrade or roll back to. With `None` and no rollback, only today's state is checked.
     pub target: Option<Target>,
     /// `--fail-on`. The default is blocker with a target, and warning without.
     pub fail_on: Option<FailOn>,
@@ -32,8 +32,8 @@ pub struct Question {
 }
 
 impl Question {
-    /// Whether a move of the control plane is judged, and not only today's state.
-    pub(super) fn is_about_a_move(&self) -> bool {
+    /// Whether an upgrade or a rollback of the control plane is checked, and not only today's state.
+    pub(super) fn asks_for_upgrade_or_rollback(&self) -> bool {
         self.target.is_some() || self.rollback
     }
 
@@ -42,7 +42,10 @@ impl Question {
         let Some(target) = &self.target else { return Ok(()) };
         if self.rollback {
             target.check_rollback()?;
-            return match (target.minor(), Apiservers::newest_binary(inventory)) {
+            return match (
+                target.explicit_minor(),
+                Apiservers::newest_binary_minor(inventory),
+            ) {
                 (Some(target), Some(newest)) if target >= newest => Err(TargetError::NotBelow {
                     target,
                     newest,
@@ -55,7 +58,7 @@ impl Question {
     }
 }
 
-/// A target as typed.
+/// The version to upgrade or roll back to, as typed for `--target`: a minor, a patch, a build, `next` or `+N`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Target {
@@ -77,7 +80,7 @@ pub enum FailOn {
     Never,
 }
 
-/// Why a target is rejected before anything is judged.
+/// Why the value of `--target` is rejected before the cluster is checked.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TargetError {
     #[error("the target is empty: give a minor such as 1.37, a patch such as 1.36.5, next, or +1")]
@@ -98,7 +101,7 @@ pub enum TargetError {
     )]
     LostZero {
         typed: Minor,
-        /// The version that was probably meant.
+        /// The minor that was probably meant: the typed one with its last zero restored, such as 1.40 for 1.4.
         meant: Minor,
     },
     #[error("target {0} is older than 1.16, the oldest that is judged: give a newer one")]
@@ -143,14 +146,18 @@ fn other_major_message(typed: &str) -> String {
 
 /// The message for a rollback target that is not below the newest kube-apiserver. A user who repeats the command after a
 /// rollback is pointed to `--verify`, and not to a lower target.
-fn rollback_target_not_older_message(target: Minor, newest: Minor, suggested_target: Minor) -> String {
-    if target == newest {
+fn rollback_target_not_older_message(
+    target: Minor,
+    newest_apiserver: Minor,
+    suggested_target: Minor,
+) -> String {
+    if target == newest_apiserver {
         format!(
             "kube-apiserver already runs {target}: to check that the rollback to it has ended, add --verify"
         )
     } else {
         format!(
-            "target {target} is not below kube-apiserver {newest}, and --rollback goes back: leave --target out, or \
+            "target {target} is not below kube-apiserver {newest_apiserver}, and --rollback goes back: leave --target out, or \
              give --target {suggested_target}"
         )
     }
@@ -159,7 +166,7 @@ fn rollback_target_not_older_message(target: Minor, newest: Minor, suggested_tar
 impl Target {
     /// Rejects a target that is too far above this cluster's apiservers.
     pub fn check_reach(&self, apiservers: Option<Apiservers>) -> Result<(), TargetError> {
-        match (self.minor(), apiservers) {
+        match (self.explicit_minor(), apiservers) {
             (Some(target), Some(Apiservers { hi, .. })) if target > hi.newer_by(FURTHEST_TARGET) => {
                 Err(TargetError::TooFar {
                     target,
@@ -171,7 +178,7 @@ impl Target {
         }
     }
 
-    /// Rejects a target that no rollback can have, before anything is read.
+    /// Rejects `next` and `+N`, which cannot be the target of a rollback. This needs no data of the cluster.
     pub fn check_rollback(&self) -> Result<(), TargetError> {
         match self {
             Self::Next => Err(TargetError::Upwards("next".to_owned())),
@@ -182,19 +189,26 @@ impl Target {
 
     /// The target's minor on this cluster; `None` if that depends on kube-apiservers that are not known.
     pub(super) fn minor_on_cluster(&self, inventory: &Inventory) -> Option<Minor> {
-        let (apiservers, platform) = (Apiservers::of(inventory), Spec::of(inventory));
+        let (apiservers, platform) = (
+            Apiservers::of(inventory),
+            PlatformSpec::that_upgrades_control_plane(inventory),
+        );
         match self {
-            Self::Next => {
-                apiservers.map(|Apiservers { lo, hi }| if lo < hi { hi } else { platform.release_after(hi) })
-            }
+            Self::Next => apiservers.map(|Apiservers { lo, hi }| {
+                if lo < hi {
+                    hi
+                } else {
+                    platform.next_offered_minor(hi)
+                }
+            }),
             Self::Plus(steps) => {
-                apiservers.map(|it| (0..*steps).fold(it.hi, |at, _| platform.release_after(at)))
+                apiservers.map(|it| (0..*steps).fold(it.hi, |at, _| platform.next_offered_minor(at)))
             }
-            Self::Minor(_) | Self::Patch(_) | Self::Build { .. } => self.minor(),
+            Self::Minor(_) | Self::Patch(_) | Self::Build { .. } => self.explicit_minor(),
         }
     }
 
-    pub(super) fn minor(&self) -> Option<Minor> {
+    pub(super) fn explicit_minor(&self) -> Option<Minor> {
         match self {
             Self::Minor(minor) => Some(*minor),
             Self::Patch(version) | Self::Build { version, .. } => Some(version.minor()),
@@ -214,13 +228,13 @@ impl FromStr for Target {
             return Ok(Self::Next);
         }
         if let Some(steps) = text.strip_prefix('+') {
-            return parse_plus_target(text, steps);
+            return parse_relative_target(text, steps);
         }
         let shape = || TargetError::Shape(text.to_owned());
-        let release = without_suffix(text).ok_or_else(shape)?;
+        let release = version_without_vendor_suffix(text).ok_or_else(shape)?;
         let release = release.strip_prefix('v').unwrap_or(release);
         let parts: Vec<&str> = release.split('.').collect();
-        if !(2..=4).contains(&parts.len()) || !parts.iter().all(|part| is_number(part)) {
+        if !(2..=4).contains(&parts.len()) || !parts.iter().all(|part| is_number_without_leading_zero(part)) {
             return Err(shape());
         }
         if parts[0] != "1" {
@@ -228,7 +242,7 @@ impl FromStr for Target {
         }
         let minor = Minor::new(parts[1].parse().map_err(|_| shape())?);
         if minor < OLDEST_TARGET {
-            return Err(too_old_error(minor, parts.len() > 2));
+            return Err(target_too_old_error(minor, parts.len() > 2));
         }
         if parts.len() == 2 {
             return Ok(Self::Minor(minor));
@@ -247,19 +261,19 @@ impl FromStr for Target {
     }
 }
 
-fn parse_plus_target(text: &str, steps: &str) -> Result<Target, TargetError> {
-    if !is_number(steps) {
+fn parse_relative_target(text: &str, digits_after_plus: &str) -> Result<Target, TargetError> {
+    if !is_number_without_leading_zero(digits_after_plus) {
         return Err(TargetError::Shape(text.to_owned()));
     }
-    match steps.parse::<u16>() {
+    match digits_after_plus.parse::<u16>() {
         Ok(0) => Err(TargetError::NoStep),
         Ok(steps) if steps <= FURTHEST_TARGET => Ok(Target::Plus(steps)),
-        _ => Err(TargetError::TooManySteps(steps.to_owned())),
+        _ => Err(TargetError::TooManySteps(digits_after_plus.to_owned())),
     }
 }
 
-/// The release without the vendor's suffix; `None` if the suffix is invalid.
-fn without_suffix(text: &str) -> Option<&str> {
+/// A version's text up to the `-` or `+` that starts a vendor's suffix; `None` if that suffix is invalid.
+fn version_without_vendor_suffix(text: &str) -> Option<&str> {
     let Some(at) = text.find(['-', '+']) else {
         return Some(text);
     };
@@ -267,7 +281,7 @@ fn without_suffix(text: &str) -> Option<&str> {
     (!suffix.is_empty() && suffix.chars().all(|c| c.is_ascii_graphic())).then(|| &text[..at])
 }
 
-fn is_number(part: &str) -> bool {
+fn is_number_without_leading_zero(part: &str) -> bool {
     !part.is_empty() && part.bytes().all(|b| b.is_ascii_digit()) && (part == "0" || !part.starts_with('0'))
 }
 
@@ -277,9 +291,9 @@ pub(super) fn minor_with_trailing_zero_restored(minor: Minor) -> Option<Minor> {
     (minor.number() < 10 && meant >= OLDEST_TARGET).then_some(meant)
 }
 
-fn too_old_error(minor: Minor, has_patch: bool) -> TargetError {
+fn target_too_old_error(minor: Minor, was_typed_with_patch: bool) -> TargetError {
     match minor_with_trailing_zero_restored(minor) {
-        Some(meant) if !has_patch => TargetError::LostZero { typed: minor, meant },
+        Some(meant) if !was_typed_with_patch => TargetError::LostZero { typed: minor, meant },
         _ => TargetError::TooOld(minor),
     }
 }

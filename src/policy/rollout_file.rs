@@ -1,5 +1,6 @@
 //! Parses the file of `--rollout-file`: names on lines or between blanks, or the table of `kubectl get nodes`. The names
-//! are matched with nodes later, by [`resolve_rollout_names`](crate::inventory::assumption::resolve_rollout_names).
+//! are matched with nodes later, by
+//! [`resolve_rollout_flag_to_node_names`](crate::inventory::assumption::resolve_rollout_flag_to_node_names).
 
 use super::file_error::{FileError, InputFile};
 
@@ -12,10 +13,10 @@ const HEADINGS: [&str; 10] = [
     "NAME", "Name", "NODE", "Node", "NODES", "Nodes", "HOST", "Host", "HOSTNAME", "Hostname",
 ];
 
-/// The names in a rollout file; `file` is its name in errors.
-pub(crate) fn from_text(file: &str, text: &str) -> Result<Vec<String>, FileError> {
+/// The node names in the text of a `--rollout-file`; `file_name` is used in errors.
+pub(crate) fn parse_node_names(file_name: &str, text: &str) -> Result<Vec<String>, FileError> {
     let text = text.replace("\r\n", "\n");
-    let lines = (1..).zip(text.split(['\n', '\r']).map(line_content));
+    let lines = (1..).zip(text.split(['\n', '\r']).map(line_without_comment_or_prompt));
     let lines: Vec<(u64, &str)> = lines.filter(|(_, line)| !line.is_empty()).collect();
     let mut names = Vec::new();
     // Below a heading, the first word of a line is the name. In kubectl's tables, other columns may hold commas.
@@ -27,12 +28,12 @@ pub(crate) fn from_text(file: &str, text: &str) -> Result<Vec<String>, FileError
         has_header |= is_kubectl && first == "NAME";
         if !(is_kubectl || has_header)
             && lines.len() > 1
-            && let Some(at) = second_column_separator(line)
+            && let Some(at) = offset_of_separator_before_second_column(line)
         {
             let file = InputFile {
                 what: "rollout file",
                 takes: "the names of nodes",
-                name: file,
+                name: file_name,
             };
             let column = 1 + line[..at].chars().count() as u64;
             let reason = "it has several columns; keep only the one with the names of the nodes";
@@ -49,7 +50,7 @@ pub(crate) fn from_text(file: &str, text: &str) -> Result<Vec<String>, FileError
 }
 
 /// A line without its comment. Empty for the code fence or the shell prompt around a pasted table.
-fn line_content(line: &str) -> &str {
+fn line_without_comment_or_prompt(line: &str) -> &str {
     let is_command = |text: &str| text.contains("kubectl ") || text.contains(" get no");
     let (before, comment) = line.split_once('#').unwrap_or((line, ""));
     // The prompt of root ends in `#`, with no blank before it.
@@ -82,8 +83,9 @@ fn is_kubectl_node_row(line: &str) -> bool {
     matches!(status, Some("Ready" | "NotReady" | "Unknown"))
 }
 
-/// The position of the separator before a second column: one that has words on both sides.
-fn second_column_separator(line: &str) -> Option<usize> {
+/// The byte offset of the comma, semicolon or tab that starts a second column in this line; `None` unless it has words on
+/// both sides.
+fn offset_of_separator_before_second_column(line: &str) -> Option<usize> {
     let has_word = |text: &str| words_of_line(text).next().is_some();
     let start = line.find(words_of_line(line).next()?)?;
     let at = start + line[start..].find(SEPARATORS)?;
@@ -118,7 +120,11 @@ mod tests {
             "```console\nana@web:~$ kubectl get nodes\nNAME  STATUS\na-1  Ready\nb-2  Ready\n```\n",
             "root@cp-1:~# kubectl get nodes -o wide\nNAME  STATUS\na-1  Ready\nb-2  Ready\n",
         ] {
-            assert_eq!(from_text("nodes.txt", text).unwrap(), ["a-1", "b-2"], "{text:?}");
+            assert_eq!(
+                parse_node_names("nodes.txt", text).unwrap(),
+                ["a-1", "b-2"],
+                "{text:?}"
+            );
         }
     }
 
@@ -129,7 +135,7 @@ mod tests {
             ("# wave 1\n\"a-1\",\"web\"\n\"b-2\",\"web\"\n", "line 2, column 6"),
             ("a-1\nb-2\tweb\n", "line 2, column 4"),
         ] {
-            let error = from_text("nodes.txt", text).unwrap_err().to_string();
+            let error = parse_node_names("nodes.txt", text).unwrap_err().to_string();
             assert!(
                 error.contains(&format!("nodes.txt, {place}: it has several")),
                 "{error}"

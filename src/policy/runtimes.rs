@@ -4,10 +4,10 @@
 use crate::inventory::Node;
 use crate::inventory::version::{Minor, Version};
 
-/// The source for the order in which kubelets follow the control plane.
+/// The URL of the section of the skew policy that says that kubelets are upgraded after the control plane.
 pub(super) const ORDER_SOURCE: &str = "https://kubernetes.io/releases/version-skew-policy/#kubelet-1";
 
-/// The end of support for a runtime.
+/// A kubelet minor from which a container runtime, or its older versions, is no longer supported.
 #[derive(Debug, PartialEq, Eq)]
 pub struct RuntimeEnd {
     /// The name before `://` in `containerRuntimeVersion`.
@@ -19,21 +19,21 @@ pub struct RuntimeEnd {
     /// What changes at that minor, as a clause for the report.
     pub what: &'static str,
     pub source: &'static str,
-    /// When the source was read or changed.
+    /// The date on which the page at `source` was read or last changed.
     pub date: &'static str,
 }
 
 impl RuntimeEnd {
     /// Whether no released kubelet enforces this end of support yet. The end of containerd 1.x has been put off three
     /// times.
-    pub(crate) fn is_only_announced(&self) -> bool {
+    pub(crate) fn is_announced_but_not_enforced(&self) -> bool {
         self.kubelet >= Minor::new(39)
     }
 
     /// Whether a kubelet that is upgraded from `from` to `to` reaches this end of support. An end that is only announced
     /// may come with any later minor.
-    pub(crate) fn is_reached_by_kubelet_upgrade(&self, from: Minor, to: Minor) -> bool {
-        let latest = if self.is_only_announced() {
+    pub(crate) fn takes_effect_in_kubelet_upgrade(&self, from: Minor, to: Minor) -> bool {
+        let latest = if self.is_announced_but_not_enforced() {
             to
         } else {
             self.kubelet
@@ -42,7 +42,7 @@ impl RuntimeEnd {
     }
 }
 
-/// All ends of support, by runtime and kubelet minor.
+/// The kubelet minors at which support for container runtime versions ends, sorted by runtime and then by minor.
 pub(crate) const ENDS: &[RuntimeEnd] = &[
     RuntimeEnd {
         kind: "containerd",
@@ -78,12 +78,15 @@ pub(crate) const ENDS: &[RuntimeEnd] = &[
     },
 ];
 
-/// The ends of support for `node` between the minor of its kubelet and `target`.
-pub(crate) fn support_ends_before(node: &Node, target: Minor) -> impl Iterator<Item = &'static RuntimeEnd> {
+/// The ends of support for the node's container runtime that an upgrade of its kubelet to `target` would reach.
+pub(crate) fn runtime_support_ends_up_to(
+    node: &Node,
+    target: Minor,
+) -> impl Iterator<Item = &'static RuntimeEnd> {
     let kubelet = node.kubelet.version.as_ref().map(Version::minor);
 
     ENDS.iter().filter(move |end| {
-        let on_the_way = kubelet.is_some_and(|kubelet| end.is_reached_by_kubelet_upgrade(kubelet, target));
+        let on_the_way = kubelet.is_some_and(|kubelet| end.takes_effect_in_kubelet_upgrade(kubelet, target));
         let version = || {
             node.runtime
                 .as_deref()?

@@ -9,17 +9,18 @@ use crate::inventory::platform::Mark;
 use crate::inventory::version::Minor;
 use crate::platforms::ServerMinors;
 
-/// A limit that is stricter than upstream's. It may apply only to some minors of the server.
+/// A skew limit that is stricter than that of upstream Kubernetes. It may apply only to some minors of the component that
+/// is compared with, usually kube-apiserver.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StricterLimit {
     pub limit: SkewLimit,
-    /// The server minors that the limit applies to.
+    /// The minors of kube-apiserver for which the limit holds; for a limit against the kubelet, those of the kubelet.
     pub server: ServerMinors,
     /// When the limit's source was read or changed, `YYYY-MM-DD`; optional in a policy file.
     pub date: Cow<'static, str>,
 }
 
-/// Whose limits are in force beside upstream's.
+/// Where a policy's limits come from: from upstream Kubernetes alone, or also from a platform or a policy file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PolicyKind {
     Upstream,
@@ -33,7 +34,8 @@ pub struct Policy {
     pub name: String,
     pub kind: PolicyKind,
     pub source: String,
-    /// The evidence for the platform whose policy this is; `None` if the user named the policy, or for the default.
+    /// What in the cluster identified the platform whose policy this is; `None` if the user named the policy, or for the
+    /// default.
     pub detected_from: Option<Mark>,
     /// The limits that are stricter than upstream's; empty for upstream.
     pub stricter: Vec<StricterLimit>,
@@ -45,11 +47,11 @@ impl Default for Policy {
     }
 }
 
-/// The limit that applies, with upstream's for comparison.
+/// The skew limit that applies to a component (the strictest one), with the upstream Kubernetes limit for comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BindingLimit<'a> {
     pub older: u16,
-    /// How many minors older the upstream policy allows.
+    /// How many minors older than the reference component the upstream Kubernetes policy allows the component to be.
     pub upstream_older: u16,
     /// Whether the policy is stricter than upstream here.
     pub is_stricter: bool,
@@ -67,8 +69,8 @@ impl Policy {
         }
     }
 
-    /// How much older `component` at the minor `own` may be than a `reference` at `server`: the stricter of upstream's
-    /// limit and the policy's own.
+    /// How many minors `component` at the minor `own` may be behind the component `reference` at the minor `server`: the
+    /// stricter of the upstream limit and this policy's own.
     pub fn older(
         &self,
         component: Component,
@@ -76,14 +78,14 @@ impl Policy {
         own: Minor,
         server: Minor,
     ) -> BindingLimit<'_> {
-        let upstream = limits::limit(UPSTREAM, component, reference, own);
+        let upstream = limits::find_skew_limit(UPSTREAM, component, reference, own);
         let upstream_older = upstream.map_or(0, |row| row.older);
         let stricter = self
             .stricter
             .iter()
             .filter(|row| row.server.contain(server))
             .map(|row| &row.limit)
-            .filter(|row| row.is_for(component, reference, own))
+            .filter(|row| row.applies_to(component, reference, own))
             .min_by_key(|row| row.older);
         match stricter {
             Some(row) if row.older < upstream_older => BindingLimit {
@@ -123,28 +125,36 @@ impl Policy {
 
     /// Whether `component` at the minor `component_minor` is too new if the oldest apiserver runs `oldest_apiserver`.
     #[expect(clippy::unused_self, reason = "no platform tightens this direction")]
-    pub(crate) fn is_newer(
+    pub(crate) fn is_too_new_for_apiserver(
         &self,
         component: Component,
         component_minor: Minor,
         oldest_apiserver: Minor,
     ) -> bool {
-        let newer = limits::limit(UPSTREAM, component, Component::KubeApiserver, component_minor)
+        let newer = limits::find_skew_limit(UPSTREAM, component, Component::KubeApiserver, component_minor)
             .map_or(0, |row| row.newer);
         oldest_apiserver.behind(component_minor) > i32::from(newer)
     }
 
     /// The allowed distance between a kube-proxy and the kubelet of its node, in either direction.
-    pub(crate) fn pair_limit(&self, kube_proxy: Minor, kubelet: Minor) -> BindingLimit<'_> {
+    pub(crate) fn kube_proxy_kubelet_skew_limit(
+        &self,
+        kube_proxy: Minor,
+        kubelet: Minor,
+    ) -> BindingLimit<'_> {
         self.older(Component::KubeProxy, Component::Kubelet, kube_proxy, kubelet)
     }
 
-    pub(crate) fn is_pair_apart(&self, kube_proxy: Minor, kubelet: Minor) -> bool {
-        kube_proxy.distance(kubelet) > self.pair_limit(kube_proxy, kubelet).older
+    pub(crate) fn is_kube_proxy_too_far_from_kubelet(&self, kube_proxy: Minor, kubelet: Minor) -> bool {
+        kube_proxy.distance(kubelet) > self.kube_proxy_kubelet_skew_limit(kube_proxy, kubelet).older
     }
 
-    /// The allowed distance between apiservers.
-    pub(crate) fn spread_limit(&self, oldest_apiserver: Minor, newest_apiserver: Minor) -> BindingLimit<'_> {
+    /// How many minors apart the oldest and the newest kube-apiserver may be.
+    pub(crate) fn skew_limit_between_apiservers(
+        &self,
+        oldest_apiserver: Minor,
+        newest_apiserver: Minor,
+    ) -> BindingLimit<'_> {
         self.older(
             Component::KubeApiserver,
             Component::KubeApiserver,
@@ -153,17 +163,17 @@ impl Policy {
         )
     }
 
-    /// The oldest minor of `component` that is not [behind](Self::is_behind_today) this kube-apiserver.
-    pub(crate) fn oldest_allowed(
+    /// The oldest minor of `component` that is not [too far behind](Self::is_behind_today) this kube-apiserver.
+    pub(crate) fn oldest_allowed_minor(
         &self,
         component: Component,
-        newest: Minor,
+        newest_apiserver: Minor,
         min_compatibility: Option<Minor>,
     ) -> Minor {
-        let older = (0..newest.number()).rev().map(Minor::new);
-        let allowed =
-            older.take_while(|&own| !self.is_behind_today(component, own, newest, min_compatibility));
-        allowed.last().unwrap_or(newest)
+        let older = (0..newest_apiserver.number()).rev().map(Minor::new);
+        let allowed = older
+            .take_while(|&own| !self.is_behind_today(component, own, newest_apiserver, min_compatibility));
+        allowed.last().unwrap_or(newest_apiserver)
     }
 
     pub(crate) fn are_apiservers_too_far_apart(
@@ -172,7 +182,9 @@ impl Policy {
         newest_apiserver: Minor,
     ) -> bool {
         oldest_apiserver.distance(newest_apiserver)
-            > self.spread_limit(oldest_apiserver, newest_apiserver).older
+            > self
+                .skew_limit_between_apiservers(oldest_apiserver, newest_apiserver)
+                .older
     }
 
     /// The newest apiserver minor that a kubelet or kube-proxy at `own` supports.

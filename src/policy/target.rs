@@ -1,20 +1,20 @@
 //! What a target means for this cluster: a hop, a patch, or something that cannot be judged and becomes a gap.
 //! `question` parses targets.
 
-use super::goal::{Goal, Running};
+use super::goal::{RunningVersion, TargetVersion};
 use super::question::{FURTHEST_TARGET, Question, Target};
 use crate::inventory::Inventory;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
-use crate::inventory::release::{Order, Release};
+use crate::inventory::release::{Release, ReleaseOrder};
 use crate::inventory::version::{Minor, Version};
-use crate::platforms::Spec;
+use crate::platforms::PlatformSpec;
 
-/// The longest path that is judged: up to `FURTHEST_TARGET` minors from the oldest apiserver to the newest, and as many
-/// from there to the target.
+/// The most minors that an upgrade may span from the oldest kube-apiserver to the target: `FURTHEST_TARGET` up to the
+/// newest kube-apiserver, and as many from there to the target.
 const LONGEST_PATH: u16 = 2 * FURTHEST_TARGET;
 
-/// The target after it was resolved for the cluster.
+/// What the target means for this cluster: its text with `next` and `+N` resolved, and the kind of version change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct TargetAsked {
@@ -24,7 +24,7 @@ pub struct TargetAsked {
 }
 
 impl TargetAsked {
-    /// The minor that the control plane is upgraded to, if the target is a hop.
+    /// The minor that the control plane is upgraded to; `None` unless the target is an upgrade to a newer minor.
     pub fn hop(&self) -> Option<Minor> {
         match self.kind {
             TargetKind::Hop(minor) => Some(minor),
@@ -41,7 +41,7 @@ impl TargetAsked {
     }
 }
 
-/// The kind of move that a target means for the cluster.
+/// The kind of version change that a target means for the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TargetKind {
@@ -53,30 +53,32 @@ pub enum TargetKind {
     Rollback(Minor),
     /// The control plane gets a patch of its minor.
     Patch,
-    /// The target cannot be judged; a gap has the reason.
+    /// The target cannot be checked, for example because the cluster is past it. The reason is listed with what was not
+    /// assessed.
     Refused,
 }
 
-/// A target, with the gap if it cannot be judged.
-pub(super) struct Resolved {
+/// What a target means for the cluster, with the reason (`gap`) if it cannot be checked.
+pub(super) struct TargetResolution {
     pub(super) asked: TargetAsked,
     pub(super) gap: Option<Gap>,
 }
 
-/// Resolves the target of `question` for a cluster with these apiservers; `None` if only today's state is judged.
-pub(super) fn resolve(
+/// Resolves the target of `question` for a cluster with these kube-apiservers; `None` if there is neither a target nor a
+/// rollback.
+pub(super) fn resolve_target(
     question: &Question,
     inventory: &Inventory,
     apiservers: Option<Apiservers>,
-) -> Option<Resolved> {
+) -> Option<TargetResolution> {
     let target = question.target.as_ref();
     if question.rollback {
         return Some(resolve_rollback(target, inventory));
     }
     let target = target?;
     let resolved = resolve_upgrade(target, inventory, apiservers);
-    Some(match target.minor() {
-        Some(minor) if question.finish_nodes && is_reached(target, inventory) => {
+    Some(match target.explicit_minor() {
+        Some(minor) if question.finish_nodes && has_control_plane_reached_target(target, inventory) => {
             accepted_target(resolved.asked.text, TargetKind::Nodes(minor))
         }
         _ => resolved,
@@ -84,10 +86,10 @@ pub(super) fn resolve(
 }
 
 /// A rollback to `target`, or to the minor before that of the newest kube-apiserver.
-fn resolve_rollback(target: Option<&Target>, inventory: &Inventory) -> Resolved {
-    let newest = Apiservers::newest_binary(inventory);
+fn resolve_rollback(target: Option<&Target>, inventory: &Inventory) -> TargetResolution {
+    let newest = Apiservers::newest_binary_minor(inventory);
     let one_back = || newest.map(|newest| newest.older_by(1));
-    let Some(minor) = target.map_or_else(one_back, Target::minor) else {
+    let Some(minor) = target.map_or_else(one_back, Target::explicit_minor) else {
         return refused_target("one minor back".to_owned(), TargetRefusal::NoServerVersion);
     };
     let why = newest
@@ -95,39 +97,44 @@ fn resolve_rollback(target: Option<&Target>, inventory: &Inventory) -> Resolved 
         .map(|newest| TargetRefusal::NotBelow { newest });
     match why {
         Some(why) => {
-            let patch = target.and_then(|it| patch_to_go_back_to(it, inventory));
+            let patch = target.and_then(|it| release_if_rollback_within_minor(it, inventory));
             refused_target(patch.unwrap_or(minor.into()).to_string(), why)
         }
         None => accepted_target(minor.to_string(), TargetKind::Rollback(minor)),
     }
 }
 
-/// The target of a rollback, if a kube-apiserver runs a later patch or build of it, and none a later minor.
-pub(crate) fn patch_to_go_back_to(target: &Target, inventory: &Inventory) -> Option<Release> {
-    let goal = Goal::of_target(target, inventory)?.release;
-    let is_ahead = Running::apiservers(inventory).any(|it| it.release.is_above(goal));
-    (is_ahead && Apiservers::newest_binary(inventory) == Some(goal.minor)).then_some(goal)
+/// The release to go back to, if a rollback to `target` stays within one minor: a kube-apiserver runs a later patch or
+/// build of that minor, and none runs a later minor.
+pub(crate) fn release_if_rollback_within_minor(target: &Target, inventory: &Inventory) -> Option<Release> {
+    let goal = TargetVersion::of_target(target, inventory)?.release;
+    let is_ahead = RunningVersion::of_each_apiserver(inventory).any(|it| it.release.is_above(goal));
+    (is_ahead && Apiservers::newest_binary_minor(inventory) == Some(goal.minor)).then_some(goal)
 }
 
-fn resolve_upgrade(target: &Target, inventory: &Inventory, apiservers: Option<Apiservers>) -> Resolved {
+fn resolve_upgrade(
+    target: &Target,
+    inventory: &Inventory,
+    apiservers: Option<Apiservers>,
+) -> TargetResolution {
     let Some(apiservers) = apiservers else {
-        return resolve_without_server(target);
+        return resolve_target_without_server_version(target);
     };
     let resolved = match target {
         Target::Next | Target::Plus(_) => {
-            hop_target(target.minor_on_cluster(inventory).unwrap_or(apiservers.hi))
+            minor_upgrade_target(target.minor_on_cluster(inventory).unwrap_or(apiservers.hi))
         }
-        Target::Minor(minor) => resolve_minor(*minor, minor.to_string(), apiservers),
+        Target::Minor(minor) => resolve_minor_target(*minor, minor.to_string(), apiservers),
         Target::Patch(version) | Target::Build { version, .. } => {
-            resolve_patch(target, version, inventory, apiservers)
+            resolve_patch_target(target, version, inventory, apiservers)
         }
     };
-    let platform = Spec::of(inventory);
+    let platform = PlatformSpec::that_upgrades_control_plane(inventory);
     match resolved.asked.kind {
-        TargetKind::Hop(minor) if !platform.has_release(minor) => {
+        TargetKind::Hop(minor) if !platform.offers_minor(minor) => {
             let why = TargetRefusal::NotOffered {
                 platform: platform.title,
-                next: platform.release_after(minor),
+                next: platform.next_offered_minor(minor),
             };
             refused_target(resolved.asked.text, why)
         }
@@ -142,50 +149,54 @@ fn resolve_upgrade(target: &Target, inventory: &Inventory, apiservers: Option<Ap
     }
 }
 
-/// Whether every apiserver of this cluster already runs a fixed target or a newer version.
+/// Whether every kube-apiserver already runs the target or a newer version, and `/version` shows no other build of the
+/// target's patch.
 pub fn is_done(target: &Target, inventory: &Inventory) -> bool {
-    all_apiservers_run_at_least(target, inventory) && !server_has_another_suffix(target, inventory)
+    all_apiservers_run_at_least(target, inventory)
+        && !server_runs_other_build_of_target_patch(target, inventory)
 }
 
 /// Whether every apiserver already runs the target's release or a newer one, whatever suffix `/version` has.
 fn all_apiservers_run_at_least(target: &Target, inventory: &Inventory) -> bool {
-    let both = Goal::of_target(target, inventory).zip(Apiservers::of(inventory));
+    let both = TargetVersion::of_target(target, inventory).zip(Apiservers::of(inventory));
     both.is_some_and(|(goal, apiservers)| {
         // Where only an emulation flag was read, nothing shows the patch.
         let is_shown = !goal.release.has_patch()
             || apiservers.lo > goal.minor()
-            || Running::apiservers(inventory).next().is_some();
+            || RunningVersion::of_each_apiserver(inventory).next().is_some();
         is_shown
             && apiservers.lo >= goal.minor()
-            && Running::apiservers(inventory).all(|it| it.meets(goal.release, false) == Some(true))
+            && RunningVersion::of_each_apiserver(inventory)
+                .all(|it| it.has_reached(goal.release, false) == Some(true))
     })
 }
 
-/// Whether the target [is met](all_apiservers_run_at_least), and is the minor of every apiserver.
-pub(super) fn is_reached(target: &Target, inventory: &Inventory) -> bool {
-    Apiservers::of(inventory) == target.minor().map(Apiservers::all_at)
+/// Whether every kube-apiserver runs the target's minor, and [at least the target's patch](all_apiservers_run_at_least).
+pub(super) fn has_control_plane_reached_target(target: &Target, inventory: &Inventory) -> bool {
+    Apiservers::of(inventory) == target.explicit_minor().map(Apiservers::all_at)
         && all_apiservers_run_at_least(target, inventory)
 }
 
-/// The text of the target, if it is taken out of the question: by `--allow-reached`, or because this is one of many
-/// clusters, which may also be past it. For a single cluster, a minor with `--finish-nodes` stays as the target of the nodes.
-pub(crate) fn text_if_reached(
+/// The target as text, if the control plane already runs it and so only today's state is to be checked. That needs
+/// `--allow-reached`, or a run over several clusters, where a cluster may also be past the target. For a single cluster,
+/// a minor with `--finish-nodes` gives `None`, because it stays the target of the nodes.
+pub(crate) fn target_text_if_already_reached(
     question: &Question,
     inventory: &Inventory,
-    allow_reached: bool,
-    is_one_of_many: bool,
+    has_allow_reached_flag: bool,
+    is_multi_cluster_run: bool,
 ) -> Option<String> {
     let target = question.target.as_ref()?;
-    let minor = target.minor()?;
+    let minor = target.explicit_minor()?;
     let is_for_nodes = question.finish_nodes && matches!(target, Target::Minor(_));
-    let is_out = match (question.rollback, allow_reached, is_one_of_many) {
+    let is_out = match (question.rollback, has_allow_reached_flag, is_multi_cluster_run) {
         (true, true, _) => {
-            Apiservers::newest_binary(inventory) == Some(minor)
-                && patch_to_go_back_to(target, inventory).is_none()
+            Apiservers::newest_binary_minor(inventory) == Some(minor)
+                && release_if_rollback_within_minor(target, inventory).is_none()
         }
         (false, true, true) => all_apiservers_run_at_least(target, inventory),
         (false, false, true) => is_done(target, inventory),
-        (false, true, false) => !is_for_nodes && is_reached(target, inventory),
+        (false, true, false) => !is_for_nodes && has_control_plane_reached_target(target, inventory),
         (_, false, _) => false,
     };
     is_out.then(|| match target {
@@ -196,40 +207,43 @@ pub(crate) fn text_if_reached(
 
 /// Whether the control plane can be upgraded to `minor`: it must be above the oldest apiserver and not below the
 /// newest.
-pub(super) fn is_hop(minor: Minor, apiservers: Apiservers) -> bool {
+pub(super) fn is_minor_upgrade_of_control_plane(minor: Minor, apiservers: Apiservers) -> bool {
     minor > apiservers.lo && minor >= apiservers.hi
 }
 
-fn hop_target(minor: Minor) -> Resolved {
+fn minor_upgrade_target(minor: Minor) -> TargetResolution {
     accepted_target(minor.to_string(), TargetKind::Hop(minor))
 }
 
-fn accepted_target(text: String, kind: TargetKind) -> Resolved {
-    Resolved {
-        asked: TargetAsked { text, kind },
+fn accepted_target(shown_target: String, kind: TargetKind) -> TargetResolution {
+    TargetResolution {
+        asked: TargetAsked {
+            text: shown_target,
+            kind,
+        },
         gap: None,
     }
 }
 
-fn refused_target(text: String, why: TargetRefusal) -> Resolved {
+fn refused_target(shown_target: String, why: TargetRefusal) -> TargetResolution {
     let reason = GapReason::TargetRefused {
-        target: text.clone(),
+        target: shown_target.clone(),
         why,
     };
-    Resolved {
+    TargetResolution {
         asked: TargetAsked {
-            text,
+            text: shown_target,
             kind: TargetKind::Refused,
         },
         gap: Some(Gap::new(true, reason)),
     }
 }
 
-fn resolve_without_server(target: &Target) -> Resolved {
+fn resolve_target_without_server_version(target: &Target) -> TargetResolution {
     match target {
-        Target::Minor(minor) => hop_target(*minor),
+        Target::Minor(minor) => minor_upgrade_target(*minor),
         // Without a server version, a patch may be a hop as well. The hop is assumed, because its rules are stricter.
-        Target::Patch(version) | Target::Build { version, .. } => hop_target(version.minor()),
+        Target::Patch(version) | Target::Build { version, .. } => minor_upgrade_target(version.minor()),
         Target::Next | Target::Plus(_) => {
             let text = match target {
                 Target::Plus(steps) => format!("+{steps}"),
@@ -240,10 +254,10 @@ fn resolve_without_server(target: &Target) -> Resolved {
     }
 }
 
-fn resolve_minor(minor: Minor, text: String, apiservers: Apiservers) -> Resolved {
+fn resolve_minor_target(minor: Minor, shown_target: String, apiservers: Apiservers) -> TargetResolution {
     let Apiservers { lo, hi } = apiservers;
-    if is_hop(minor, apiservers) {
-        return hop_target(minor);
+    if is_minor_upgrade_of_control_plane(minor, apiservers) {
+        return minor_upgrade_target(minor);
     }
     let why = if minor < lo {
         TargetRefusal::BelowOldest { oldest: lo }
@@ -254,12 +268,12 @@ fn resolve_minor(minor: Minor, text: String, apiservers: Apiservers) -> Resolved
             newest: hi.to_string(),
         }
     };
-    refused_target(text, why)
+    refused_target(shown_target, why)
 }
 
-/// Whether `/version` reports the typed patch with another suffix. Such a target counts as a patch to install, so the
-/// gate can pass without `--allow-reached`.
-fn server_has_another_suffix(target: &Target, inventory: &Inventory) -> bool {
+/// Whether `/version` reports the target's patch version, but with another build suffix than the target's. The target
+/// then counts as a patch that is still to be installed, so the gate can pass without `--allow-reached`.
+fn server_runs_other_build_of_target_patch(target: &Target, inventory: &Inventory) -> bool {
     let Target::Build { version, suffix } = target else {
         return false;
     };
@@ -268,32 +282,33 @@ fn server_has_another_suffix(target: &Target, inventory: &Inventory) -> bool {
         .as_ref()
         .and_then(|raw| raw.parse::<Version>().ok());
     let patch = Release::of(version);
-    server.is_some_and(|it| Release::of(&it).compare(patch) == Order::Same && it.suffix() != suffix)
-        && !Running::apiservers(inventory).any(|it| it.release.is_above(patch))
+    server.is_some_and(|it| {
+        Release::of(&it).compare(patch) == ReleaseOrder::Same && it.suffix_after_numbers() != suffix
+    }) && !RunningVersion::of_each_apiserver(inventory).any(|it| it.release.is_above(patch))
 }
 
-/// Resolves a target that names a patch or a build. `version` is the target without its suffix.
-fn resolve_patch(
+/// Decides what a target that names a patch or a vendor's build means for this cluster.
+fn resolve_patch_target(
     target: &Target,
-    version: &Version,
+    version_without_suffix: &Version,
     inventory: &Inventory,
     apiservers: Apiservers,
-) -> Resolved {
-    let (minor, text) = (version.minor(), version.to_string());
+) -> TargetResolution {
+    let (minor, text) = (version_without_suffix.minor(), version_without_suffix.to_string());
     if minor != apiservers.hi {
-        return resolve_minor(minor, text, apiservers);
+        return resolve_minor_target(minor, text, apiservers);
     }
-    let newest = Running::apiservers(inventory).max_by_key(|it| it.release);
+    let newest = RunningVersion::of_each_apiserver(inventory).max_by_key(|it| it.release);
     let runs = newest.map_or_else(|| minor.to_string(), |it| it.binary.to_string());
     if is_done(target, inventory) {
         return refused_target(text, TargetRefusal::NotAbove { running: runs });
     }
-    if newest.is_some_and(|it| it.release.is_above(Release::of(version))) {
+    if newest.is_some_and(|it| it.release.is_above(Release::of(version_without_suffix))) {
         return refused_target(text, TargetRefusal::BelowNewest { newest: runs });
     }
     match target {
-        _ if is_hop(minor, apiservers) => hop_target(minor),
-        Target::Build { suffix, .. } if server_has_another_suffix(target, inventory) => {
+        _ if is_minor_upgrade_of_control_plane(minor, apiservers) => minor_upgrade_target(minor),
+        Target::Build { suffix, .. } if server_runs_other_build_of_target_patch(target, inventory) => {
             accepted_target(text + suffix, TargetKind::Patch)
         }
         _ => accepted_target(text, TargetKind::Patch),

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// The severity of a finding. A blocker is the greatest.
+/// The severity of a finding, ordered from info (lowest) to blocker (highest).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Severity {
     /// Useful to know; never fails the gate.

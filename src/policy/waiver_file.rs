@@ -125,7 +125,8 @@ enum WaiverFile {
     Many(Vec<Entry>),
 }
 
-/// A document of the file: its waivers with their lines. Line 0 means the first line of the document.
+/// One YAML or JSON document of a waiver file: its waivers, each with its line number. Line 0 stands for the line on
+/// which the document starts.
 struct Document(Vec<(u64, Fields)>);
 
 impl<'de> Deserialize<'de> for Document {
@@ -185,7 +186,7 @@ pub fn from_text(file: &str, text: &str) -> Result<Vec<Waiver>, FileError> {
 
 impl Fields {
     /// Splits an entry of the file into one waiver for the nodes that it names, and one for each pool.
-    fn into_waivers(self, file: &str, line: u64) -> Vec<Waiver> {
+    fn into_waivers(self, file_name: &str, line: u64) -> Vec<Waiver> {
         let whole = Waiver {
             key: self.key,
             budgets: (self.budgets.iter().flat_map(|it| &it.0).flatten())
@@ -194,7 +195,7 @@ impl Fields {
             until: self.until,
             reason: self.reason,
             by: self.by,
-            file: file.to_owned(),
+            file: file_name.to_owned(),
             line,
             ..Waiver::default()
         };

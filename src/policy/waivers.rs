@@ -9,7 +9,7 @@ use super::evidence::{Evidence, Group, Subject};
 use super::finding::Finding;
 use super::rules::{self, Rule, path};
 use super::verdict::Severity;
-use super::waiver_index::{Candidates, WaiverIndex};
+use super::waiver_index::{CandidateWaivers, WaiverIndex};
 use crate::inventory::Node;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,22 +39,23 @@ pub struct Waiver {
 
 impl Waiver {
     /// Whether the waiver is not limited to nodes, a pool or budgets.
-    pub(super) fn has_no_scope(&self) -> bool {
+    pub(super) fn applies_to_all_nodes_and_budgets(&self) -> bool {
         self.pool.is_none() && self.nodes.is_empty() && self.budgets.is_empty()
     }
 
-    /// The waiver's state by its date alone, before it is compared with what was found.
-    pub(crate) fn state_without_match(&self, today: Date) -> WaiverState {
+    /// The waiver's state by its `until` date alone: undated, wrongly dated, expired, or else valid but not yet matched
+    /// with a finding.
+    pub(crate) fn state_by_expiry_date(&self, today: Date) -> WaiverState {
         match parse_last_day(self.until.as_deref()) {
-            Day::None => WaiverState::Undated,
-            Day::Wrong => WaiverState::WrongDate,
-            Day::Last(last) if last < today => WaiverState::Expired,
-            Day::Last(_) => WaiverState::Unmatched,
+            LastValidDay::None => WaiverState::Undated,
+            LastValidDay::Wrong => WaiverState::WrongDate,
+            LastValidDay::Last(last) if last < today => WaiverState::Expired,
+            LastValidDay::Last(_) => WaiverState::Unmatched,
         }
     }
 }
 
-/// The result for a waiver.
+/// Whether a waiver accepts a finding or risk, or else why it does not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum WaiverState {
@@ -64,7 +65,8 @@ pub enum WaiverState {
     Undated,
     WrongDate,
     UnknownKey,
-    /// The waiver's key cannot be accepted: a gap, or the finding that no legal plan exists.
+    /// The waiver's key names something that cannot be waived: data that was not assessed, or the finding that no plan
+    /// within the policy exists.
     NotAcceptable,
     /// No finding matches the waiver.
     Unmatched,
@@ -84,7 +86,7 @@ impl WaiverState {
     }
 }
 
-/// A waiver with its result.
+/// A waiver of `--accept`, with whether it applies to this cluster and on which nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Accepted {
@@ -97,39 +99,41 @@ pub struct Accepted {
 }
 
 impl Accepted {
-    /// The result of a waiver before it is compared with what was found.
-    fn unmatched(waiver: &Waiver, today: Date) -> Self {
+    /// The initial result for a waiver, from its key and date alone, before it is compared with the findings.
+    fn from_waiver_before_matching(waiver: &Waiver, today: Date) -> Self {
         let mut nodes = waiver.nodes.clone();
         crate::lists::sort_distinct(&mut nodes);
         Self {
             waiver: waiver.clone(),
-            state: why_key_is_refused(&waiver.key).unwrap_or_else(|| waiver.state_without_match(today)),
+            state: state_if_key_cannot_be_waived(&waiver.key)
+                .unwrap_or_else(|| waiver.state_by_expiry_date(today)),
             nodes,
             without_finding: Vec::new(),
         }
     }
 
-    /// Records that the waiver is valid and has matched on the `covered` nodes.
-    fn record_match(&mut self, covered: BTreeSet<String>) {
+    /// Records that the waiver is valid and has matched a finding or risk on `covered_nodes`.
+    fn record_waiver_match(&mut self, covered_nodes: BTreeSet<String>) {
         self.state = WaiverState::Accepted;
         self.without_finding = std::mem::take(&mut self.nodes);
         (self.without_finding)
-            .retain(|it| !covered.contains(it) && !covered.contains(&it.to_ascii_lowercase()));
-        self.nodes = covered.into_iter().collect();
+            .retain(|it| !covered_nodes.contains(it) && !covered_nodes.contains(&it.to_ascii_lowercase()));
+        self.nodes = covered_nodes.into_iter().collect();
     }
 
     /// Whether the waiver is valid and matches a finding with this rule and key.
     pub fn is_about(&self, rule: &Rule, key: &str) -> bool {
-        self.state == WaiverState::Accepted && waiver_keys_for(rule, key).any(|it| it == self.waiver.key)
+        self.state == WaiverState::Accepted
+            && waiver_keys_matching_finding(rule, key).any(|it| it == self.waiver.key)
     }
 
     /// Whether the waiver covers all nodes.
     pub fn is_whole(&self) -> bool {
-        self.waiver.has_no_scope()
+        self.waiver.applies_to_all_nodes_and_budgets()
     }
 }
 
-/// The result for all waivers.
+/// The result of applying all waivers to the findings: the state of each waiver, and how much of each finding is covered.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Acceptance {
     pub waivers: Vec<Accepted>,
@@ -137,7 +141,7 @@ pub struct Acceptance {
     covered: BTreeMap<String, Coverage>,
 }
 
-/// The accepted part of one finding or risk.
+/// How much of one finding or risk the waivers cover: all of it, or only some nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Coverage {
     pub(crate) is_whole: bool,
@@ -145,24 +149,25 @@ pub(crate) struct Coverage {
 }
 
 /// Compares the valid waivers with one finding or risk after the other.
-pub(crate) struct Matching<'a> {
+pub(crate) struct WaiverMatcher<'a> {
     waivers: &'a mut [Accepted],
     /// The positions of the waivers that have matched, each with the nodes on which it did.
     matched: BTreeMap<usize, BTreeSet<String>>,
 }
 
-impl<'a> Matching<'a> {
+impl<'a> WaiverMatcher<'a> {
     pub(crate) fn of(waivers: &'a mut [Accepted]) -> Self {
         let matched = BTreeMap::new();
         Self { waivers, matched }
     }
 
-    /// The part of a finding or risk with these nodes and budgets that the waivers in `candidates` accept.
-    pub(crate) fn accepted_part(
+    /// How much of a finding or risk, which affects these nodes and disruption budgets, the waivers in `candidates`
+    /// cover. The matches are remembered for [`Self::write_matches_into_waivers`].
+    pub(crate) fn record_matches_and_return_coverage(
         &mut self,
-        candidates: &Candidates<'_>,
+        candidates: &CandidateWaivers<'_>,
         nodes: &[String],
-        budgets: &[String],
+        disruption_budgets: &[String],
     ) -> Coverage {
         let Self { waivers, matched } = self;
         // Returns whether the waiver at `place` is valid, and if so records its match on these nodes.
@@ -174,43 +179,48 @@ impl<'a> Matching<'a> {
             is_valid
         };
         let mut coverage = Coverage::default();
-        for place in candidates.without_scope() {
+        for place in candidates.positions_of_unrestricted_waivers() {
             coverage.is_whole |= matches(place, nodes);
         }
         for node in nodes {
-            for place in candidates.naming_node(node) {
+            for place in candidates.positions_of_waivers_for_node(node) {
                 if matches(place, std::slice::from_ref(node)) {
                     coverage.nodes.insert(node.clone());
                 }
             }
         }
         let mut covered = BTreeSet::new();
-        for budget in budgets {
-            for place in candidates.naming_budget(budget) {
+        for budget in disruption_budgets {
+            for place in candidates.positions_of_waivers_for_budget(budget) {
                 if matches(place, &[]) {
                     covered.insert(budget);
                 }
             }
         }
-        coverage.is_whole |= !budgets.is_empty() && budgets.iter().all(|it| covered.contains(it));
+        coverage.is_whole |=
+            !disruption_budgets.is_empty() && disruption_budgets.iter().all(|it| covered.contains(it));
         coverage
     }
 
-    /// Records the matches in the waivers.
-    pub(crate) fn record_matches(self) {
+    /// Marks each waiver that has matched a finding or risk as accepted, with the nodes on which it matched.
+    pub(crate) fn write_matches_into_waivers(self) {
         for (place, nodes) in self.matched {
-            self.waivers[place].record_match(nodes);
+            self.waivers[place].record_waiver_match(nodes);
         }
     }
 }
 
 impl Acceptance {
     /// Applies the waivers to the findings of a cluster with these nodes.
-    pub(crate) fn new(asked: &Waivers, findings: &[Finding], nodes: &[Node]) -> Self {
-        let index = WaiverIndex::of(&asked.list, nodes);
-        let unmatched = |waiver| Accepted::unmatched(waiver, asked.today);
-        let mut waivers: Vec<Accepted> = asked.list.iter().map(unmatched).collect();
-        let mut matching = Matching::of(&mut waivers);
+    pub(crate) fn apply_waivers_to_findings(
+        given_waivers: &Waivers,
+        findings: &[Finding],
+        nodes: &[Node],
+    ) -> Self {
+        let index = WaiverIndex::of(&given_waivers.list, nodes);
+        let unmatched = |waiver| Accepted::from_waiver_before_matching(waiver, given_waivers.today);
+        let mut waivers: Vec<Accepted> = given_waivers.list.iter().map(unmatched).collect();
+        let mut matching = WaiverMatcher::of(&mut waivers);
         let mut covered: BTreeMap<String, Coverage> = BTreeMap::new();
         for finding in findings {
             let key = finding.key();
@@ -218,14 +228,14 @@ impl Acceptance {
             if own.is_empty() {
                 continue;
             }
-            let part = matching.accepted_part(&own, &finding.evidence.nodes(), &[]);
+            let part = matching.record_matches_and_return_coverage(&own, &finding.evidence.nodes(), &[]);
             if part != Coverage::default() {
                 let coverage = covered.entry(key.into_owned()).or_default();
                 coverage.is_whole |= part.is_whole;
                 coverage.nodes.extend(part.nodes);
             }
         }
-        matching.record_matches();
+        matching.write_matches_into_waivers();
         Self {
             waivers,
             index,
@@ -238,7 +248,7 @@ impl Acceptance {
         let Some(Coverage { is_whole, nodes }) = self.covered.get(finding.key().as_ref()) else {
             return false;
         };
-        *is_whole || are_all_subjects_on(&finding.evidence, nodes)
+        *is_whole || are_all_affected_components_on(&finding.evidence, nodes)
     }
 
     /// Whether one of these findings is a blocker that is not accepted.
@@ -249,11 +259,11 @@ impl Acceptance {
     }
 }
 
-/// The keys under which a report lists gaps. No waiver can accept them.
+/// The keys under which a report lists what it could not assess. No waiver can accept them.
 const NOT_ASSESSED: [&str; 3] = ["versions", "target", "notAssessed"];
 
-/// Why no finding can be accepted with this key.
-fn why_key_is_refused(key: &str) -> Option<WaiverState> {
+/// The state of a waiver whose key is unknown or cannot be waived; `None` if the key names a finding that can be.
+fn state_if_key_cannot_be_waived(key: &str) -> Option<WaiverState> {
     match rules::named(key) {
         Some(rule) => (rule == &path::NO_LEGAL_PLAN).then_some(WaiverState::NotAcceptable),
         None if NOT_ASSESSED.contains(&key) => Some(WaiverState::NotAcceptable),
@@ -261,35 +271,39 @@ fn why_key_is_refused(key: &str) -> Option<WaiverState> {
     }
 }
 
-/// The keys by which a waiver can mean a finding: its own or its rule's, with or without the prefix `version-skew/`.
-pub(super) fn waiver_keys_for<'a>(rule: &Rule, finding: &'a str) -> impl Iterator<Item = &'a str> + use<'a> {
-    let keys = [finding, rule.name, rule.key()];
+/// The keys that a waiver may use to name a finding: the finding's own or its rule's, with or without the prefix
+/// `version-skew/`.
+pub(super) fn waiver_keys_matching_finding<'a>(
+    rule: &Rule,
+    finding_key: &'a str,
+) -> impl Iterator<Item = &'a str> + use<'a> {
+    let keys = [finding_key, rule.name, rule.key()];
     let short = keys
         .into_iter()
         .filter_map(|key| key.strip_prefix("version-skew/"));
     keys.into_iter().chain(short)
 }
 
-enum Day {
+enum LastValidDay {
     None,
     Wrong,
     Last(Date),
 }
 
-fn parse_last_day(until: Option<&str>) -> Day {
+fn parse_last_day(until: Option<&str>) -> LastValidDay {
     let Some(until) = until else {
-        return Day::None;
+        return LastValidDay::None;
     };
     // The parser also accepts a time after the day, which a waiver cannot have.
     let is_day = until.len() == "2026-12-31".len();
     match until.parse() {
-        Ok(date) if is_day => Day::Last(date),
-        _ => Day::Wrong,
+        Ok(date) if is_day => LastValidDay::Last(date),
+        _ => LastValidDay::Wrong,
     }
 }
 
-/// Whether all subjects of the evidence run on these nodes.
-fn are_all_subjects_on(evidence: &Evidence, nodes: &BTreeSet<String>) -> bool {
+/// Whether every component instance that the evidence names runs on one of these nodes.
+fn are_all_affected_components_on(evidence: &Evidence, nodes: &BTreeSet<String>) -> bool {
     let is_on = |subject: &Subject| subject.node().is_some_and(|node| nodes.contains(node));
     let all = |groups: &[Group]| groups.iter().flat_map(|group| &group.subjects).all(is_on);
     match evidence {

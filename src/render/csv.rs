@@ -6,7 +6,7 @@ use std::io::{self, Write};
 
 use ::csv::Writer;
 
-use super::node_rows::{self, Shown};
+use super::node_rows::{self, ShownNodes};
 use super::{Style, escape::visible, sentences};
 use crate::report::{Cell, Half, Judgement, NodeRow, Report, WaiverState};
 
@@ -26,19 +26,19 @@ const NODE_COLUMNS: [&str; 12] = [
 ];
 
 pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-    let shown = Shown::for_programs(report, style);
-    let mut sheet = Sheet {
+    let shown = ShownNodes::for_machine_readable_output(report, style);
+    let mut sheet = CsvSheet {
         writer: Writer::from_writer(out),
         columns: NODE_COLUMNS.len() + 3 * report.columns.len() + 1,
     };
     if !style.no_headers {
-        sheet.write_padded_row(header(report))?;
+        sheet.write_padded_row(column_headings(report))?;
     }
     sheet.write_non_node_row("verdict", report.verdict.name(), &sentences::verdict_line(report))?;
     sheet.write_non_node_row(
         "gate",
         if report.gate.passed { "passed" } else { "failed" },
-        &sentences::gate_description(report),
+        &sentences::gate_result_and_exit_code_text(report),
     )?;
     for assumed in &report.assumed {
         sheet.write_non_node_row(
@@ -74,7 +74,7 @@ pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> i
         let weight = if text.required { "required" } else { "optional" };
         let more = match text.more_objects {
             0 => String::new(),
-            more => format!(" · {}", sentences::more(more, "object")),
+            more => format!(" · {}", sentences::n_more_phrase(more, "object")),
         };
         let objects = if text.objects.is_empty() {
             String::new()
@@ -86,28 +86,29 @@ pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> i
     sheet.writer.flush()
 }
 
-struct Sheet<W: Write> {
+struct CsvSheet<W: Write> {
     writer: Writer<W>,
     columns: usize,
 }
 
-impl<W: Write> Sheet<W> {
+impl<W: Write> CsvSheet<W> {
     /// Writes a row, padded to the width of the sheet, because RFC 4180 requires the same number of fields in all rows.
     fn write_padded_row(&mut self, mut fields: Vec<String>) -> io::Result<()> {
         fields.resize(self.columns, String::new());
         Ok(self.writer.write_record(fields)?)
     }
 
-    /// Writes a row that is not a node: its kind, a name or word, and a text in the last column.
-    fn write_non_node_row(&mut self, record: &str, name: &str, detail: &str) -> io::Result<()> {
-        let mut fields = vec![record.to_owned(), name.to_owned()];
+    /// Writes a row about something other than a node, such as the verdict or a waiver. `row_kind` and `name` fill the
+    /// first two columns, and `detail` the last.
+    fn write_non_node_row(&mut self, row_kind: &str, name: &str, detail: &str) -> io::Result<()> {
+        let mut fields = vec![row_kind.to_owned(), name.to_owned()];
         fields.resize(self.columns - 1, String::new());
         fields.push(escape_cell(detail).into_owned());
         self.write_padded_row(fields)
     }
 }
 
-fn header(report: &Report) -> Vec<String> {
+fn column_headings(report: &Report) -> Vec<String> {
     let minors = report.columns.iter();
     let hops = minors.flat_map(|minor| {
         [
@@ -135,23 +136,23 @@ fn node_fields(row: &NodeRow) -> Vec<String> {
         escape_cell(&row.name).into_owned(),
         optional(&row.pool),
         optional(&row.zone),
-        node_rows::status(row).to_owned(),
-        escape_cell(node_rows::kubelet(row)).into_owned(),
+        node_rows::node_status_text(row).to_owned(),
+        escape_cell(node_rows::kubelet_version_text(row)).into_owned(),
         // A dash that means "none" is ours and needs no escape.
-        match node_rows::kube_proxy(row) {
+        match node_rows::kube_proxy_versions_text(row) {
             none if row.kube_proxy.is_empty() => none.into_owned(),
             versions => escape_cell(&versions).into_owned(),
         },
         row.pair_distance.map_or_default(|distance| distance.to_string()),
-        node_rows::good_until_field(row),
+        node_rows::newest_supported_minor_for_scripts(row),
     ];
     for cell in std::iter::once(&row.now).chain(row.hops.iter()) {
-        fields.extend(cell_fields(cell));
+        fields.extend(state_and_minors_behind_fields(cell));
     }
     fields
 }
 
-fn cell_fields(cell: &Cell) -> [String; 3] {
+fn state_and_minors_behind_fields(cell: &Cell) -> [String; 3] {
     let kube_proxy = match cell.kube_proxy {
         Half::Behind(minors) => minors.to_string(),
         Half::Absent | Half::Unread => String::new(),

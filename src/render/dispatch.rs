@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use super::format::Format;
 use super::style::Style;
 use super::{csv, html, json, junit, markdown, name, runbook, sarif, sentences, table, yaml};
-use crate::ci_commands::{CommandFree, Escapes};
+use crate::ci_commands::{CiCommandEscapes, CiCommandEscapingWriter};
 use crate::report::Judgement;
 
 impl Judgement {
@@ -21,21 +21,21 @@ impl Judgement {
 
     /// Writes the report with a chosen width, colour, order and choice of rows.
     pub fn write_styled(&self, format: Format, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-        let mut masked = self.masker.masking_writer(out);
-        let mut out = CommandFree::new(&mut masked, escapes_of(format));
+        let mut masked = self.masker.report_masking_writer(out);
+        let mut out = CiCommandEscapingWriter::new(&mut masked, ci_command_escapes_for(format));
         write(self, format, style, &mut out)?;
         out.finish()
     }
 }
 
-/// How the commands of CI runners are escaped in a format.
-pub(super) const fn escapes_of(format: Format) -> Escapes {
+/// How a format escapes text that a CI runner would take for one of its own commands.
+pub(super) const fn ci_command_escapes_for(format: Format) -> CiCommandEscapes {
     match format {
-        Format::Json | Format::Sarif => Escapes::JSON,
-        Format::Yaml => Escapes::YAML,
-        Format::Junit | Format::Html => Escapes::MARKUP,
+        Format::Json | Format::Sarif => CiCommandEscapes::JSON,
+        Format::Yaml => CiCommandEscapes::YAML,
+        Format::Junit | Format::Html => CiCommandEscapes::MARKUP,
         Format::Table | Format::Wide | Format::Markdown | Format::Csv | Format::Name | Format::Runbook => {
-            Escapes::SHOWN
+            CiCommandEscapes::SHOWN
         }
     }
 }
@@ -52,8 +52,8 @@ pub(super) fn write(
         Format::Csv => csv::write(report, style, out),
         Format::Runbook => runbook::write(report, out),
         Format::Name => name::write(report, style, out),
-        Format::Table => table::write(report, table::Breadth::Fitting, style, out),
-        Format::Wide => table::write(report, table::Breadth::Whole, style, out),
+        Format::Table => table::write(report, table::TableWidth::FitTerminal, style, out),
+        Format::Wide => table::write(report, table::TableWidth::AllColumns, style, out),
         Format::Junit => junit::write(report, out),
         Format::Sarif => sarif::write(report, out),
         Format::Markdown => markdown::write(report, style, out),
@@ -62,36 +62,39 @@ pub(super) fn write(
 }
 
 /// A warning if `-l` or `--only` is given, but one of these formats always shows all nodes.
-pub(crate) fn ignored_selection(formats: impl Iterator<Item = Format>, style: &Style) -> Option<String> {
+pub(crate) fn ignored_node_filter_warning(
+    formats: impl Iterator<Item = Format>,
+    style: &Style,
+) -> Option<String> {
     let whole: BTreeSet<&str> = formats
-        .filter(|format| !format.selects_rows())
+        .filter(|format| !format.supports_node_filters())
         .map(Format::name)
         .collect();
-    (style.selects_rows() && !whole.is_empty()).then(|| {
+    (style.has_node_filter() && !whole.is_empty()).then(|| {
         format!(
             "{} is ignored in the {} output, which always has all nodes; to leave nodes out of the check, use --exclude",
-            style.row_flags(),
+            style.node_filter_cli_flags(),
             Vec::from_iter(whole).join(" and ")
         )
     })
 }
 
-/// Lines for standard error that the format has no place for: the verdict, what is hypothetical, the gaps, and why the
-/// gate fails. Empty for formats that include them.
+/// Lines for standard error that the format has no place for: the verdict, assumptions and exclusions, missing data, and why
+/// the check fails a pipeline. Empty for formats that include them.
 pub fn notes(report: &Judgement, format: Format, style: &Style) -> Vec<String> {
     let summary = (format == Format::Name).then(|| sentences::summary_lines(report));
-    let causes = lacks_gate_causes(format, style).then(|| {
+    let causes = omits_gate_failure_reasons(format, style).then(|| {
         [
-            sentences::gate_causes(report),
-            sentences::preflight::advice_after_stop(report),
+            sentences::gate_failure_lines(report),
+            sentences::preflight::advice_for_failed_preflight(report),
         ]
         .concat()
     });
     summary.into_iter().chain(causes).flatten().collect()
 }
 
-/// Whether the output has no place for why the gate fails, because programs rely on its form.
-pub(super) const fn lacks_gate_causes(format: Format, style: &Style) -> bool {
+/// Whether the output omits why the check fails a pipeline, because programs rely on the form of that output.
+pub(super) const fn omits_gate_failure_reasons(format: Format, style: &Style) -> bool {
     match format {
         Format::Name | Format::Csv => true,
         Format::Table | Format::Wide => style.quiet,

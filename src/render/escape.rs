@@ -11,7 +11,7 @@ pub use crate::text::{is_hostile, visible};
 
 /// Converts `text` to ASCII, for other locales than UTF-8. Our own signs become words or ASCII signs; other characters
 /// are escaped.
-pub(crate) fn ascii(text: &str) -> String {
+pub(crate) fn transliterate_to_ascii(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
@@ -32,7 +32,7 @@ pub(crate) fn ascii(text: &str) -> String {
 
 /// Replaces unsafe characters in a JSON text by `\uXXXX`. The value is unchanged.
 pub fn json(text: &str) -> Cow<'_, str> {
-    escape_chars_where(text, is_hostile_in_document, |c, out| {
+    escape_chars_where(text, needs_escape_in_json_or_yaml, |c, out| {
         for unit in c.encode_utf16(&mut [0; 2]) {
             write!(out, "\\u{unit:04x}").expect("a string takes every write");
         }
@@ -50,12 +50,12 @@ pub(crate) fn write_json(value: &impl Serialize, out: &mut dyn Write) -> io::Res
 /// A writer that applies `escape` to what a serializer writes. Each write of the serializer is a whole string, or a
 /// piece of one between two escapes. The buffer never splits one write, so no character is split.
 pub(crate) fn escaping_writer(escape: fn(&str) -> Cow<'_, str>, out: &mut dyn Write) -> impl Write {
-    io::BufWriter::new(Escaping(out, escape))
+    io::BufWriter::new(EscapingWriter(out, escape))
 }
 
-struct Escaping<'a>(&'a mut dyn Write, fn(&str) -> Cow<'_, str>);
+struct EscapingWriter<'a>(&'a mut dyn Write, fn(&str) -> Cow<'_, str>);
 
-impl Write for Escaping<'_> {
+impl Write for EscapingWriter<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         // Nearly all of a report is printable ASCII. `fold` does not stop early, so it can test many bytes at once.
         if (bytes.iter()).fold(true, |is_plain, byte| {
@@ -75,13 +75,13 @@ impl Write for Escaping<'_> {
 
 /// Replaces unsafe characters in a YAML text by `\UXXXXXXXX`. The serializer must have put all of them in double quotes.
 pub(crate) fn escape_unsafe_yaml_chars(text: &str) -> Cow<'_, str> {
-    escape_chars_where(text, is_hostile_in_document, |c, out| {
+    escape_chars_where(text, needs_escape_in_json_or_yaml, |c, out| {
         write!(out, "\\U{:08X}", u32::from(c)).expect("a string takes every write");
     })
 }
 
 /// Whether a character of a serialized document must be escaped. Line breaks stay: those in values are already escaped.
-fn is_hostile_in_document(c: char) -> bool {
+fn needs_escape_in_json_or_yaml(c: char) -> bool {
     is_hostile(c) && c != '\n'
 }
 
@@ -92,10 +92,10 @@ mod tests {
     #[test]
     fn a_plain_locale_gets_signs_it_can_show_and_the_rest_written_out() {
         assert_eq!(
-            ascii("1.36–1.37 now · a ×2 → b…"),
+            transliterate_to_ascii("1.36–1.37 now · a ×2 → b…"),
             "1.36-1.37 now -- a x2 -> b..."
         );
-        assert_eq!(ascii("é🚀"), "\\u{e9}\\u{1f680}");
+        assert_eq!(transliterate_to_ascii("é🚀"), "\\u{e9}\\u{1f680}");
     }
 
     #[test]

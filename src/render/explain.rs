@@ -8,9 +8,9 @@ use super::{Style, sentences};
 use crate::platforms::{self, LIMITS, LimitRow, ServerMinors};
 use crate::policy::rules::{self, Rule};
 use crate::report::{FindingRow, Judgement, Report};
-use crate::risks::{CHECKS, Check};
+use crate::risks::{CHECKS, RiskCheck};
 
-/// The column in which the text after a label starts.
+/// The width of a label such as "why" or "fix", with its padding, in terminal columns.
 const LABEL: usize = 10;
 const NAMES: usize = 8;
 
@@ -18,20 +18,32 @@ const NAMES: usize = 8;
 pub fn list(style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
     for rule in rules::ALL {
-        let key = theme.paint(&theme.plain(rule.name), Paint::Strong);
-        writeln!(out, "{key}  {}", painted_severities(rule, theme))?;
-        writeln!(out, "{}", theme.wrapped(&theme.plain(rule.what), 4, 0))?;
+        let key = theme.colorize(&theme.escape_for_terminal(rule.name), Paint::Strong);
+        writeln!(out, "{key}  {}", colored_severity_names(rule, theme))?;
+        writeln!(
+            out,
+            "{}",
+            theme.wrap_to_terminal_width(&theme.escape_for_terminal(rule.what), 4, 0)
+        )?;
     }
     for check in CHECKS {
-        writeln!(out, "{}  risk", theme.paint(check.key, Paint::Strong))?;
-        writeln!(out, "{}", theme.wrapped(&theme.plain(check.what), 4, 0))?;
+        writeln!(out, "{}  risk", theme.colorize(check.key, Paint::Strong))?;
+        writeln!(
+            out,
+            "{}",
+            theme.wrap_to_terminal_width(&theme.escape_for_terminal(check.what), 4, 0)
+        )?;
     }
     let names = platform_names().join(", ");
     let more = format!("Also: waivers, policy-file, and the platforms {names}");
-    writeln!(out, "\n{}", theme.wrapped(&theme.plain(&more), 0, 4))
+    writeln!(
+        out,
+        "\n{}",
+        theme.wrap_to_terminal_width(&theme.escape_for_terminal(&more), 0, 4)
+    )
 }
 
-/// The platforms that have limits of their own or are detected.
+/// The names of the platforms that `explain` knows: those that have skew limits of their own, or that this tool detects.
 pub(crate) fn platform_names() -> Vec<&'static str> {
     let with_limits = LIMITS.iter().map(|platform| platform.name);
     let mut names: Vec<_> = with_limits
@@ -42,7 +54,7 @@ pub(crate) fn platform_names() -> Vec<&'static str> {
     names
 }
 
-pub(crate) fn is_platform(name: &str) -> bool {
+pub(crate) fn is_known_platform_name(name: &str) -> bool {
     platform_names()
         .iter()
         .any(|known| known.eq_ignore_ascii_case(name))
@@ -52,7 +64,7 @@ pub(crate) fn is_platform(name: &str) -> bool {
 pub(crate) fn write_platform_explanation(name: &str, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
     let name = name.to_ascii_lowercase();
-    writeln!(out, "{}\n", theme.paint(&name, Paint::Strong))?;
+    writeln!(out, "{}\n", theme.colorize(&name, Paint::Strong))?;
     match LIMITS.iter().find(|platform| platform.name == name) {
         Some(platform) => {
             write_labelled_line(
@@ -96,7 +108,7 @@ const K0S_LISTS: [&str; 2] = [
     "kubectl get leases -n kube-node-lease -o json > k0s-leases.json",
 ];
 
-/// A limit of a platform in words.
+/// A platform's skew limit in words: "kubelet at most 2 behind kube-apiserver".
 pub fn platform_limit(row: &LimitRow) -> String {
     let servers = match row.server {
         ServerMinors::All => String::new(),
@@ -138,10 +150,10 @@ pub fn platform_limit(row: &LimitRow) -> String {
     )
 }
 
-/// Writes the format of a policy file.
+/// Writes the help text that describes the file for `--policy-file`, with an example.
 pub(crate) fn write_policy_file_explanation(style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
-    writeln!(out, "{}\n", theme.paint("policy-file", Paint::Strong))?;
+    writeln!(out, "{}\n", theme.colorize("policy-file", Paint::Strong))?;
     let what = "A custom policy, in YAML or JSON. Give the file with --policy-file FILE. It applies together with \
                 upstream's policy and in place of the platform's; where two limits meet, the stricter one counts.";
     write_labelled_line(theme, "what", what, out)?;
@@ -171,10 +183,10 @@ limits:
     to: "1.40"
 "#;
 
-/// Writes the format of a waiver file.
+/// Writes the help text that describes the waiver file for `--accept`, with an example.
 pub fn waivers(style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
-    writeln!(out, "{}\n", theme.paint("waivers", Paint::Strong))?;
+    writeln!(out, "{}\n", theme.colorize("waivers", Paint::Strong))?;
     for (label, text) in [
         (
             "what",
@@ -227,16 +239,16 @@ const WAIVER_EXAMPLE: &str = "\
   reason: their owners evict these pods before the drain
 ";
 
-/// Writes one rule, with its numbers for a cluster if there is a report.
-pub(crate) fn rule(
+/// Writes the explanation of one rule. With a report, it adds what the rule finds in that cluster.
+pub(crate) fn write_rule_explanation(
     rule: &Rule,
     report: Option<&Report>,
     style: &Style,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
-    let key = theme.paint(&theme.plain(rule.name), Paint::Strong);
-    writeln!(out, "{key}  {}\n", painted_severities(rule, theme))?;
+    let key = theme.colorize(&theme.escape_for_terminal(rule.name), Paint::Strong);
+    writeln!(out, "{key}  {}\n", colored_severity_names(rule, theme))?;
     for (label, text) in [
         ("checks", rule.what),
         ("why", rule.why),
@@ -253,22 +265,22 @@ pub(crate) fn rule(
     Ok(())
 }
 
-/// Writes one kind of risk, with what it finds in a cluster if there is a judgement.
+/// Writes the explanation of one kind of risk. With a cluster's `judgement`, it adds the risks of that kind in the cluster.
 pub(crate) fn write_risk_explanation(
-    check: &Check,
+    check: &RiskCheck,
     judgement: Option<&Judgement>,
     style: &Style,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
-    writeln!(out, "{}  risk\n", theme.paint(check.key, Paint::Strong))?;
+    writeln!(out, "{}  risk\n", theme.colorize(check.key, Paint::Strong))?;
     let gate = "A risk changes neither the plan nor the verdict. With --fail-on-risk the exit code is 2, unless a \
                 waiver has its key.";
     let risks = judgement.map_or_default(Judgement::risks);
     for (label, text) in [
         ("checks", check.what),
         ("why", check.why),
-        ("fix", sentences::risk::remedy_for_check(check, risks)),
+        ("fix", sentences::risk::general_remedy_for_risk_kind(check, risks)),
         ("gate", gate),
     ] {
         write_labelled_line(theme, label, text, out)?;
@@ -287,8 +299,8 @@ pub(crate) fn write_risk_explanation(
         .unchecked()
         .iter()
         .filter(|it| it.is_about_drains() && check.is_about_drains());
-    let mut lines: Vec<String> = risks.map(sentences::risk::line).collect();
-    lines.extend(unchecked.map(sentences::risk::unchecked));
+    let mut lines: Vec<String> = risks.map(sentences::risk::title_with_step_numbers).collect();
+    lines.extend(unchecked.map(sentences::risk::what_was_not_checked_and_why));
     if lines.is_empty() {
         let without = if judgement.plan.is_none() {
             " without a plan; give --target to check its steps"
@@ -321,22 +333,22 @@ pub fn rule_table() -> String {
     std::iter::once(head).chain(rows.map(row)).collect()
 }
 
-fn painted_severities(rule: &Rule, theme: TerminalStyle) -> String {
+fn colored_severity_names(rule: &Rule, theme: TerminalStyle) -> String {
     let words = rule
         .severities
         .iter()
-        .map(|severity| theme.paint(severity.name(), Paint::of_severity(*severity)));
+        .map(|severity| theme.colorize(severity.name(), Paint::of_severity(*severity)));
     words.collect::<Vec<_>>().join(" or ")
 }
 
 fn write_labelled_line(theme: TerminalStyle, label: &str, text: &str, out: &mut dyn Write) -> io::Result<()> {
-    let text = theme.plain(&format!("{label:LABEL$}{text}"));
-    writeln!(out, "{}", theme.wrapped(&text, 0, LABEL))
+    let text = theme.escape_for_terminal(&format!("{label:LABEL$}{text}"));
+    writeln!(out, "{}", theme.wrap_to_terminal_width(&text, 0, LABEL))
 }
 
 /// Writes what the rule finds in this cluster.
 fn write_findings(rule: &Rule, report: &Report, theme: TerminalStyle, out: &mut dyn Write) -> io::Result<()> {
-    let span = sentences::span(report.control_plane.oldest, report.control_plane.newest);
+    let span = sentences::minor_range_text(report.control_plane.oldest, report.control_plane.newest);
     let apiservers = span.unwrap_or_else(|| "of unknown version".to_owned());
     let target = report
         .target
@@ -351,7 +363,7 @@ fn write_findings(rule: &Rule, report: &Report, theme: TerminalStyle, out: &mut 
     let findings = report.findings.iter();
     let findings: Vec<&FindingRow> = findings.filter(|finding| finding.rule == rule).collect();
     if findings.is_empty() {
-        let unread = sentences::gap_counts(report);
+        let unread = sentences::missing_data_counts_text(report);
         let unread = unread.map_or_default(|missing| format!(" (not assessed: {missing})"));
         write_labelled_line(theme, "", &format!("no finding of this rule{unread}"), out)?;
     }
@@ -411,7 +423,7 @@ mod tests {
     fn a_rule_is_explained_in_its_own_words() {
         let rule = rules::named("kubelet-post-upgrade").unwrap();
         let mut out = Vec::new();
-        super::rule(rule, None, &plain_style(), &mut out).unwrap();
+        super::write_rule_explanation(rule, None, &plain_style(), &mut out).unwrap();
         let text = String::from_utf8(out).unwrap();
         for part in [
             rule.name,

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::typed_words::nearest;
+use crate::typed_words::most_similar_word;
 
 /// A format of `-o`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -23,7 +23,7 @@ pub enum Format {
     Sarif,
     /// A comment on a pull request.
     Markdown,
-    /// The matrix, for spreadsheets.
+    /// The table of nodes and their skew, for spreadsheets.
     Csv,
     /// An HTML page that needs no other file.
     Html,
@@ -51,7 +51,7 @@ impl Format {
 
     /// Whether `-l` and `--only` choose the nodes that this format shows. The other formats always have the whole
     /// cluster.
-    pub(crate) const fn selects_rows(self) -> bool {
+    pub(crate) const fn supports_node_filters(self) -> bool {
         match self {
             Self::Table | Self::Wide | Self::Markdown | Self::Csv | Self::Html | Self::Name => true,
             Self::Json | Self::Yaml | Self::Junit | Self::Sarif | Self::Runbook => false,
@@ -84,7 +84,7 @@ impl fmt::Display for Format {
 
 /// A value of `-o` that is not a format.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("unknown output format \"{}\"{}; the formats are {}", .given.escape_debug(), did_you_mean(.nearest.as_deref()), comma_separated(&Format::ALL.map(Format::name)))]
+#[error("unknown output format \"{}\"{}; the formats are {}", .given.escape_debug(), did_you_mean_suffix(.nearest.as_deref()), comma_separated(&Format::ALL.map(Format::name)))]
 pub struct UnknownFormat {
     pub given: String,
     /// The most similar format, if there is one.
@@ -102,12 +102,12 @@ impl FromStr for Format {
             .find(|format| format.name() == lower)
             .ok_or_else(|| UnknownFormat {
                 given: word.to_owned(),
-                nearest: nearest(&lower, Self::ALL.map(Self::name)).map(str::to_owned),
+                nearest: most_similar_word(&lower, Self::ALL.map(Self::name)).map(str::to_owned),
             })
     }
 }
 
-fn did_you_mean(nearest: Option<&str>) -> String {
+fn did_you_mean_suffix(nearest: Option<&str>) -> String {
     nearest.map_or_default(|name| format!(", did you mean \"{name}\"?"))
 }
 

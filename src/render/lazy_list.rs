@@ -12,17 +12,17 @@ pub(crate) struct LazyList<'a, T> {
 }
 
 impl<'a, T> LazyList<'a, T> {
-    pub(super) fn of<S>(sources: &'a [S], item: impl Fn(&'a S) -> T + 'a) -> Self {
+    pub(super) fn from_slice<S>(sources: &'a [S], make_item: impl Fn(&'a S) -> T + 'a) -> Self {
         Self {
             len: sources.len(),
-            item: Box::new(move |index| item(&sources[index])),
+            item: Box::new(move |index| make_item(&sources[index])),
         }
     }
 
-    pub(super) fn from_owned<S: 'a>(sources: Vec<S>, item: impl Fn(&S) -> T + 'a) -> Self {
+    pub(super) fn from_owned<S: 'a>(sources: Vec<S>, make_item: impl Fn(&S) -> T + 'a) -> Self {
         Self {
             len: sources.len(),
-            item: Box::new(move |index| item(&sources[index])),
+            item: Box::new(move |index| make_item(&sources[index])),
         }
     }
 }

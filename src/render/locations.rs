@@ -7,7 +7,8 @@ use crate::report::Source;
 
 pub(super) struct Locations<'a> {
     by_object: BTreeMap<&'a str, &'a Location>,
-    /// The places of pods by name alone, as instances refer to them. A pod in kube-system is preferred.
+    /// The file and line of each pod by its name without the namespace, which is how control plane instances refer to pods.
+    /// Of several with the same name, the one in kube-system is preferred.
     pods: BTreeMap<&'a str, &'a Location>,
 }
 
@@ -34,7 +35,7 @@ impl<'a> Locations<'a> {
 
     /// The place of `node/NAME`, `pod/NAMESPACE/NAME` or `pod/NAME`. If either the object or the place has no
     /// namespace, only the names are compared.
-    pub(super) fn place_of(&self, object: &str) -> Option<&'a Location> {
+    pub(super) fn file_location_of(&self, object: &str) -> Option<&'a Location> {
         let exact = || self.by_object.get(object).copied();
         let by_name = || {
             let name = object.strip_prefix("pod/")?;
@@ -76,7 +77,7 @@ mod tests {
             ..Source::of(Mode::Files)
         };
         let locations = Locations::new(&source);
-        let line = |object| locations.place_of(object).map(|place| place.line);
+        let line = |object| locations.file_location_of(object).map(|place| place.line);
         assert_eq!(line("node/a"), Some(1));
         assert_eq!(line("pod/apps/etcd"), Some(2));
         assert_eq!(line("pod/kube-system/etcd"), Some(3));

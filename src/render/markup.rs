@@ -17,7 +17,7 @@ pub(crate) enum Span<'a> {
 
 impl Span<'_> {
     /// The text of the span for a terminal. Code keeps its backticks, to show where a command ends.
-    pub(crate) fn plain(&self) -> String {
+    pub(crate) fn terminal_text(&self) -> String {
         match self {
             Self::Text(text) | Self::Bold(text) => (*text).to_owned(),
             Self::Code(code) => format!("`{code}`"),
@@ -64,7 +64,12 @@ mod tests {
 
     #[test]
     fn only_whole_markup_outside_of_code_is_read() {
-        let plain = |text| parse_spans(text).iter().map(Span::plain).collect::<String>();
+        let plain = |text| {
+            parse_spans(text)
+                .iter()
+                .map(Span::terminal_text)
+                .collect::<String>()
+        };
         assert_eq!(
             plain("**Stop.** [0] [`a`](https://a.example)."),
             "Stop. [0] `a` (https://a.example)."

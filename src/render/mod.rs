@@ -33,11 +33,11 @@ pub(crate) mod terminal_style;
 pub(crate) mod wait;
 mod yaml;
 
-pub(crate) use dispatch::ignored_selection;
+pub(crate) use dispatch::ignored_node_filter_warning;
 pub use dispatch::notes;
-use dispatch::{escapes_of, lacks_gate_causes, write};
+use dispatch::{ci_command_escapes_for, omits_gate_failure_reasons, write};
 pub use format::{Format, UnknownFormat};
 #[cfg(feature = "tui")]
-pub(crate) use sections::sign as sign_of_headline;
-pub(crate) use style::sign_of;
+pub(crate) use sections::headline_symbol as sign_of_headline;
+pub(crate) use style::verdict_symbol;
 pub use style::{GroupBy, SortBy, Style, View};

@@ -8,18 +8,18 @@ use foldhash::HashSet;
 
 use super::Style;
 use super::escape::visible;
-use super::node_rows::Shown;
-use super::sentences::Blockers;
+use super::node_rows::ShownNodes;
+use super::sentences::UpgradeBlockers;
 use crate::report::Report;
 
 pub(super) fn write(report: &Report, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let nodes = match report.target {
         None => report.out_today.nodes.iter().map(String::as_str).collect(),
-        Some(_) => Blockers::nodes_to_move_first(report).0,
+        Some(_) => UpgradeBlockers::nodes_and_whether_daemon_set_blocks(report).0,
     };
     // Only the selected rows, not the rest of their pools: these names are drained.
-    let selected: Option<HashSet<&str>> = style.selects_rows().then(|| {
-        Shown::for_programs(report, style)
+    let selected: Option<HashSet<&str>> = style.has_node_filter().then(|| {
+        ShownNodes::for_machine_readable_output(report, style)
             .rows()
             .map(|row| row.name.as_str())
             .collect()

@@ -7,52 +7,57 @@ use std::fmt::Display;
 
 use super::{GroupBy, SortBy, Style, sentences};
 use crate::inventory::labels::COMPUTE_TYPE;
-use crate::inventory::selector::{Member, choose_name_for_no_pool};
+use crate::inventory::selector::{NodePoolFacts, choose_pool_name_for_unpooled_nodes};
 use crate::inventory::version::{Minor, Version};
-use crate::lists::grouped;
-use crate::report::good_until::GoodUntil;
+use crate::lists::group_by_key_in_first_seen_order;
+use crate::report::good_until::SupportedControlPlaneMinors;
 use crate::report::{Cell, CellState, Half, Judgement, NodeRow, Report};
 
-pub(crate) struct Shown<'a> {
-    /// Several groups with headings if grouping was requested, else a single one.
-    pub(crate) groups: Vec<Group<'a>>,
-    /// The number of selected rows.
+pub(crate) struct ShownNodes<'a> {
+    /// The selected nodes: in groups with headings for `--group-by`, and otherwise in one group.
+    pub(crate) groups: Vec<ShownNodeGroup<'a>>,
+    /// The number of nodes that `-l` and `--only` select.
     pub(crate) count: usize,
     /// The number of nodes in the report.
     pub(crate) total: usize,
-    /// The name of the nodes without a pool.
+    /// The pool name to show for nodes that have no pool.
     pub(crate) no_pool_label: &'static str,
-    /// The pools to which path, plan and findings are limited; `None` if everything is shown.
-    scope: Option<Scope<'a>>,
+    /// The pools and nodes to which `-l` and `--only` limit the upgrade path, the plan and the findings. `None` if all
+    /// nodes are shown.
+    scope: Option<SelectedPoolsAndNodes<'a>>,
 }
 
-/// What a selection of rows covers: the pools of the selected rows with all their nodes, and selected nodes without a
-/// pool.
-struct Scope<'a> {
+/// The part of the cluster that stays in the report with `-l` or `--only`: the pool of each selected node with all its
+/// nodes, and the selected nodes that have no pool.
+struct SelectedPoolsAndNodes<'a> {
     pools: BTreeSet<Option<&'a str>>,
     nodes: BTreeSet<&'a str>,
 }
 
-pub(crate) struct Group<'a> {
-    /// What the rows of the group share, and their number: "pool gpu · 2 nodes". `None` without grouping.
+pub(crate) struct ShownNodeGroup<'a> {
+    /// The group's heading, with what its nodes share and their number: "pool gpu · 2 nodes". `None` without `--group-by`.
     pub(crate) heading: Option<String>,
     pub(crate) rows: Vec<&'a NodeRow>,
 }
 
-impl<'a> Shown<'a> {
-    /// The rows that the style selects.
-    pub(crate) fn new(report: &'a Judgement, style: &Style) -> Self {
+impl<'a> ShownNodes<'a> {
+    /// The nodes that `-l` and `--only` select, sorted and grouped as `style` asks.
+    pub(crate) fn selected_by_style(report: &'a Judgement, style: &Style) -> Self {
         Self::select_and_sort(report, style, &report.good_until)
     }
 
-    /// The rows that the style selects, for output that programs read. GOOD UNTIL is sorted as in
-    /// [`good_until_field`], which is never `any`.
-    pub(crate) fn for_programs(report: &'a Report, style: &Style) -> Self {
-        Self::select_and_sort(report, style, &GoodUntil::default())
+    /// The nodes that `-l` and `--only` select, for output that programs read. A sort by the GOOD UNTIL column uses the
+    /// values of [`newest_supported_minor_for_scripts`], which has a minor version where people see `any`.
+    pub(crate) fn for_machine_readable_output(report: &'a Report, style: &Style) -> Self {
+        Self::select_and_sort(report, style, &SupportedControlPlaneMinors::default())
     }
 
-    fn select_and_sort(report: &'a Report, style: &Style, until: &GoodUntil) -> Self {
-        let no_pool_label = no_pool_label(&report.nodes);
+    fn select_and_sort(
+        report: &'a Report,
+        style: &Style,
+        newest_supported_minors: &SupportedControlPlaneMinors,
+    ) -> Self {
+        let no_pool_label = label_for_nodes_without_pool(&report.nodes);
         let mut rows: Vec<&NodeRow> = report
             .nodes
             .iter()
@@ -72,12 +77,14 @@ impl<'a> Shown<'a> {
                 let release = raw.and_then(|raw| raw.parse::<Version>().ok());
                 (release.map(|version| version.release()), raw)
             }),
-            Some(SortBy::GoodUntil) => rows.sort_by_key(|row| until.of_node(row)),
+            Some(SortBy::GoodUntil) => {
+                rows.sort_by_key(|row| newest_supported_minors.newest_minor_supported_by_node(row));
+            }
         }
         Self {
             count: rows.len(),
             total: report.nodes.len(),
-            scope: (rows.len() < report.nodes.len()).then(|| scope_of_rows(report, &rows)),
+            scope: (rows.len() < report.nodes.len()).then(|| pools_and_nodes_of_selection(report, &rows)),
             // In a pipe, programs may read the headings.
             groups: group_with_headings(
                 rows,
@@ -88,28 +95,28 @@ impl<'a> Shown<'a> {
         }
     }
 
-    /// Whether the path, the plan and the findings that are shown include this node.
-    pub(crate) fn covers_node(&self, node: &str) -> bool {
+    /// Whether `-l` and `--only` select this node or another node of its pool. Only then are its steps and findings shown.
+    pub(crate) fn selection_includes_node(&self, node: &str) -> bool {
         self.scope.as_ref().is_none_or(|scope| scope.nodes.contains(node))
     }
 
-    /// Whether the path, the plan and the findings that are shown include this pool.
-    pub(crate) fn covers_pool(&self, pool: Option<&str>) -> bool {
+    /// Whether `-l` and `--only` select a node of this pool. Only then are its steps and findings shown.
+    pub(crate) fn selection_includes_pool(&self, pool: Option<&str>) -> bool {
         self.scope
             .as_ref()
             .is_none_or(|scope| scope.pools.contains(&pool))
     }
 
-    /// Filters `nodes` to those that the shown path, plan and findings include.
-    pub(crate) fn covered_nodes<'n>(&self, nodes: &'n [String]) -> Vec<&'n str> {
+    /// Those of `nodes` that `-l` and `--only` select, directly or through another node of their pool.
+    pub(crate) fn filter_to_selection<'n>(&self, nodes: &'n [String]) -> Vec<&'n str> {
         nodes
             .iter()
             .map(String::as_str)
-            .filter(|node| self.covers_node(node))
+            .filter(|node| self.selection_includes_node(node))
             .collect()
     }
 
-    /// All rows, group by group.
+    /// The selected nodes of all groups, in the order in which they are shown.
     pub(crate) fn rows(&self) -> impl Iterator<Item = &'a NodeRow> + '_ {
         self.groups.iter().flat_map(|group| group.rows.iter().copied())
     }
@@ -120,28 +127,31 @@ impl<'a> Shown<'a> {
             format!(
                 "{} of {} shown",
                 sentences::with_thousands_separators(self.count),
-                sentences::count(self.total, "node")
+                sentences::count_with_noun(self.total, "node")
             )
         })
     }
 }
 
-fn scope_of_rows<'a>(report: &'a Report, rows: &[&'a NodeRow]) -> Scope<'a> {
-    let pools: BTreeSet<Option<&str>> = rows.iter().map(|row| row.pool.as_deref()).collect();
+fn pools_and_nodes_of_selection<'a>(
+    report: &'a Report,
+    selected_rows: &[&'a NodeRow],
+) -> SelectedPoolsAndNodes<'a> {
+    let pools: BTreeSet<Option<&str>> = selected_rows.iter().map(|row| row.pool.as_deref()).collect();
     let of_pools = report.nodes.iter();
     let of_pools = of_pools.filter(|row| row.pool.is_some() && pools.contains(&row.pool.as_deref()));
-    let shown = rows.iter().copied();
+    let shown = selected_rows.iter().copied();
     let nodes = of_pools.chain(shown).map(|row| row.name.as_str()).collect();
-    Scope { pools, nodes }
+    SelectedPoolsAndNodes { pools, nodes }
 }
 
 fn group_with_headings<'a>(
     rows: Vec<&'a NodeRow>,
     by: Option<GroupBy>,
     no_pool_label: &str,
-) -> Vec<Group<'a>> {
+) -> Vec<ShownNodeGroup<'a>> {
     let Some(by) = by else {
-        return vec![Group { heading: None, rows }];
+        return vec![ShownNodeGroup { heading: None, rows }];
     };
     // Nodes without the property form the last group.
     let key = |row: &NodeRow| -> (bool, Option<Minor>, Option<String>) {
@@ -155,7 +165,7 @@ fn group_with_headings<'a>(
         };
         (text.is_none(), minor, text)
     };
-    let mut groups = grouped(rows.into_iter().map(|row| (key(row), row)));
+    let mut groups = group_by_key_in_first_seen_order(rows.into_iter().map(|row| (key(row), row)));
     groups.sort_by(|(one, _), (other, _)| one.cmp(other));
     (groups.into_iter())
         .map(|((.., name), members)| {
@@ -167,8 +177,11 @@ fn group_with_headings<'a>(
                 (GroupBy::Zone, None) => "no zone".to_owned(),
                 (GroupBy::Version, None) => "kubelet unknown".to_owned(),
             };
-            Group {
-                heading: Some(format!("{name} · {}", sentences::count(members.len(), "node"))),
+            ShownNodeGroup {
+                heading: Some(format!(
+                    "{name} · {}",
+                    sentences::count_with_noun(members.len(), "node")
+                )),
                 rows: members,
             }
         })
@@ -176,10 +189,10 @@ fn group_with_headings<'a>(
 }
 
 /// The pool name that people see for the nodes without a pool.
-pub(crate) fn no_pool_label(rows: &[NodeRow]) -> &'static str {
-    choose_name_for_no_pool(rows.iter().map(|row| {
+pub(crate) fn label_for_nodes_without_pool(rows: &[NodeRow]) -> &'static str {
+    choose_pool_name_for_unpooled_nodes(rows.iter().map(|row| {
         let is_marked = |(key, value): &(String, String)| key == COMPUTE_TYPE && value == "fargate";
-        Member {
+        NodePoolFacts {
             pool: row.pool.as_deref(),
             is_fargate: row.pool.is_none()
                 && (row.name.starts_with("fargate-ip-") || row.labels.iter().any(is_marked)),
@@ -188,13 +201,14 @@ pub(crate) fn no_pool_label(rows: &[NodeRow]) -> &'static str {
     }))
 }
 
-/// Whether the policy judges the node.
-pub(crate) fn is_judged(row: &NodeRow) -> bool {
+/// Whether the node is checked against the policy: it is neither virtual nor excluded.
+pub(crate) fn is_checked_against_policy(row: &NodeRow) -> bool {
     !row.is_virtual && !row.excluded
 }
 
-/// `Ready`, `NotReady`, `cordoned`, `virtual`, `excluded`; `Unknown` without a Ready condition, as in kubectl.
-pub(crate) fn status(row: &NodeRow) -> &'static str {
+/// A node's status for the table: `Ready`, `NotReady`, `cordoned`, `virtual` or `excluded`. Without a Ready condition it
+/// is `Unknown`, as in kubectl.
+pub(crate) fn node_status_text(row: &NodeRow) -> &'static str {
     match row {
         NodeRow { is_virtual: true, .. } => "virtual",
         NodeRow { excluded: true, .. } => "excluded",
@@ -212,12 +226,12 @@ pub(crate) fn status(row: &NodeRow) -> &'static str {
     }
 }
 
-pub(crate) fn kubelet(row: &NodeRow) -> &str {
+pub(crate) fn kubelet_version_text(row: &NodeRow) -> &str {
     row.kubelet.version.as_deref().map_or("?", sentences::version)
 }
 
-/// The versions of the kube-proxies: `-` for none, `?` if unread.
-pub(crate) fn kube_proxy(row: &NodeRow) -> Cow<'_, str> {
+/// The versions of a node's kube-proxies: `-` if it has none, `?` for one that could not be read.
+pub(crate) fn kube_proxy_versions_text(row: &NodeRow) -> Cow<'_, str> {
     let mut versions =
         (row.kube_proxy.iter()).map(|it| it.version.as_deref().map_or("?", sentences::version));
     match row.kube_proxy.len() {
@@ -227,27 +241,28 @@ pub(crate) fn kube_proxy(row: &NodeRow) -> Cow<'_, str> {
 }
 
 /// How many minor versions the kubelet and kube-proxy of a node are apart, or `-`.
-pub(crate) fn kubelet_to_proxy_distance_text(row: &NodeRow) -> String {
+pub(crate) fn kubelet_proxy_skew_text(row: &NodeRow) -> String {
     row.pair_distance
         .map_or_else(|| "-".to_owned(), |distance| distance.to_string())
 }
 
 /// The newest control-plane minor that the node supports.
-pub(crate) fn good_until(row: &NodeRow, report: &Judgement) -> String {
+pub(crate) fn newest_supported_minor_text(row: &NodeRow, report: &Judgement) -> String {
     match report.good_until.nodes.get(&row.name) {
         Some(until) => until.to_string(),
-        None if is_judged(row) => good_until_field(row),
-        None => meaning(CellState::NotJudged).to_owned(),
+        None if is_checked_against_policy(row) => newest_supported_minor_for_scripts(row),
+        None => legend_text_of_state(CellState::NotJudged).to_owned(),
     }
 }
 
-/// The word for a virtual or excluded node, in the columns that programs read.
+/// The text that output for programs has in place of a result for a virtual or excluded node.
 pub(crate) const NOT_JUDGED: &str = "not judged";
 
-/// The GOOD UNTIL cell of a node for programs. Unlike [`good_until`], it is never `any`.
-pub(crate) fn good_until_field(row: &NodeRow) -> String {
+/// The newest control plane minor version that the node supports, as text for programs. Unlike
+/// [`newest_supported_minor_text`], it is never `any`.
+pub(crate) fn newest_supported_minor_for_scripts(row: &NodeRow) -> String {
     match row.good_until {
-        _ if !is_judged(row) => NOT_JUDGED.to_owned(),
+        _ if !is_checked_against_policy(row) => NOT_JUDGED.to_owned(),
         None => "?".to_owned(),
         Some(_) if row.is_out_today => "out today".to_owned(),
         Some(minor) if row.half_unread => format!("≤{minor}"),
@@ -255,7 +270,8 @@ pub(crate) fn good_until_field(row: &NodeRow) -> String {
     }
 }
 
-/// How many minor versions the kubelet and kube-proxy are behind: `3/4`, `1/-`, `?/2`. `None` if the node is not judged.
+/// How many minor versions the kubelet and kube-proxy are behind kube-apiserver: `3/4`, `1/-` (no kube-proxy), `?/2`
+/// (unknown). `None` for a virtual or excluded node.
 pub(crate) fn minors_behind_text(cell: &Cell) -> Option<String> {
     if cell.state == CellState::NotJudged {
         return None;
@@ -269,7 +285,7 @@ pub(crate) fn minors_behind_text(cell: &Cell) -> Option<String> {
     Some(format!("{kubelet}/{kube_proxy}"))
 }
 
-pub(crate) const fn sign_of_state(state: CellState) -> &'static str {
+pub(crate) const fn skew_state_symbol(state: CellState) -> &'static str {
     match state {
         CellState::Ok => "✓",
         CellState::AtLimit => "!",
@@ -280,8 +296,8 @@ pub(crate) const fn sign_of_state(state: CellState) -> &'static str {
     }
 }
 
-/// The word for a state, for terminals without signs.
-pub(crate) const fn state_word(state: CellState) -> &'static str {
+/// The word that replaces the symbol of a skew state (such as ✓) on a terminal without Unicode.
+pub(crate) const fn skew_state_word(state: CellState) -> &'static str {
     match state {
         CellState::Ok => "ok",
         CellState::AtLimit => "limit",
@@ -292,7 +308,7 @@ pub(crate) const fn state_word(state: CellState) -> &'static str {
     }
 }
 
-/// The states that occur in these rows, best first, for a legend.
+/// The distinct skew states of these nodes, today and at later minor versions, for a legend. The best state is first.
 pub(crate) fn distinct_cell_states<'a>(
     rows: impl Iterator<Item = &'a NodeRow>,
 ) -> impl Iterator<Item = CellState> {
@@ -303,8 +319,9 @@ pub(crate) fn distinct_cell_states<'a>(
     states.into_iter().rev().chain(not_checked)
 }
 
-/// Explains the two numbers of a cell with an example from these rows. A cell with two different numbers is preferred.
-pub(crate) fn distances_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> Option<String> {
+/// The legend that explains a value such as `3/2` in the table: "3/2: kubelet 3, kube-proxy 2 minor versions behind". The
+/// example comes from these nodes, and has two different numbers if possible.
+pub(crate) fn minors_behind_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> Option<String> {
     let cells = rows.flat_map(|row| std::iter::once(&row.now).chain(row.hops.iter()));
     let pairs = cells.filter_map(|cell| Some((cell.kubelet.filter(|behind| *behind >= 0)?, cell)));
     let (kubelet, cell) = pairs.min_by_key(|(kubelet, cell)| match cell.kube_proxy {
@@ -328,12 +345,14 @@ pub(crate) fn distances_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> O
 
 /// The legend for control plane nodes whose kubelet is upgraded with the control plane, and so never falls behind.
 pub(crate) fn control_plane_kubelet_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> Option<String> {
-    let moving = rows.filter(|row| row.bound && is_judged(row)).count();
-    let nodes = sentences::count(moving, "control plane node");
+    let moving = rows
+        .filter(|row| row.bound && is_checked_against_policy(row))
+        .count();
+    let nodes = sentences::count_with_noun(moving, "control plane node");
     (moving > 0).then(|| format!("on {nodes} the kubelet is upgraded with the control plane"))
 }
 
-pub(crate) const fn meaning(state: CellState) -> &'static str {
+pub(crate) const fn legend_text_of_state(state: CellState) -> &'static str {
     match state {
         CellState::Behind => "too old",
         CellState::Newer => "newer than a kube-apiserver",
@@ -344,9 +363,9 @@ pub(crate) const fn meaning(state: CellState) -> &'static str {
     }
 }
 
-/// The heading of the column for today: "1.36–1.37 now".
-pub(crate) fn now_heading(report: &Report) -> String {
-    let span = sentences::span(report.control_plane.oldest, report.control_plane.newest);
+/// The heading of the column that shows the skew today, with the control plane's version: "1.36–1.37 now".
+pub(crate) fn current_version_column_heading(report: &Report) -> String {
+    let span = sentences::minor_range_text(report.control_plane.oldest, report.control_plane.newest);
     span.map_or_else(|| "now".to_owned(), |span| format!("{span} now"))
 }
 
@@ -360,8 +379,8 @@ pub(crate) fn version_without_vendor_suffix(version: &str) -> &str {
     }
 }
 
-/// The domain in which all these names end, with its leading dot. Empty if they share none.
-pub(crate) fn common_domain<'a>(mut names: impl Iterator<Item = &'a str>) -> &'a str {
+/// The DNS suffix that all these node names share, with its leading dot: `.ec2.internal`. Empty if they share none.
+pub(crate) fn common_dns_suffix<'a>(mut names: impl Iterator<Item = &'a str>) -> &'a str {
     let from_dot = |name: &'a str| {
         let dot = name.match_indices('.').find(|(at, _)| *at > 0);
         dot.map_or("", |(at, _)| &name[at..])
@@ -392,7 +411,7 @@ mod tests {
             (["a.eu.internal", "b"], ""),
             (["10.0.1.2", "11.0.1.2"], ""),
         ] {
-            assert_eq!(common_domain(names.into_iter()), domain);
+            assert_eq!(common_dns_suffix(names.into_iter()), domain);
         }
     }
 }

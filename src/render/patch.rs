@@ -3,17 +3,17 @@
 use std::collections::BTreeMap;
 
 use super::sentences::with_thousands_separators;
-use crate::inventory::release::{Order, Release};
-use crate::plan::rest::Rest;
+use crate::inventory::release::{Release, ReleaseOrder};
+use crate::plan::rest::TargetProgress;
 use crate::report::{Judgement, NodeRow, PoolRow};
 
 #[derive(Clone, Copy)]
-pub(crate) struct Patch<'a>(&'a Rest);
+pub(crate) struct TargetPatch<'a>(&'a TargetProgress);
 
-impl<'a> Patch<'a> {
-    /// The patch that the report has as its target. `None` unless the control plane already runs that minor version:
-    /// before that, all nodes are below the patch.
-    pub(crate) fn of(report: &'a Judgement) -> Option<Self> {
+impl<'a> TargetPatch<'a> {
+    /// The target, if it is a patch release such as 1.34.5. `None` unless the control plane already runs that minor
+    /// version: before that, all nodes are below the patch.
+    pub(crate) fn if_control_plane_runs_its_minor(report: &'a Judgement) -> Option<Self> {
         let rest = report
             .rest
             .as_ref()
@@ -21,26 +21,27 @@ impl<'a> Patch<'a> {
         (report.control_plane.newest == Some(rest.goal.minor())).then_some(Self(rest))
     }
 
-    pub(crate) fn release(self) -> String {
+    pub(crate) fn version_text(self) -> String {
         self.0.goal.release.to_string()
     }
 
-    /// Whether the node's kubelet is below the patch, or a component on the node still needs the patch.
-    pub(crate) fn is_below(self, node: &NodeRow) -> bool {
-        node.is_judged() && (self.0.short.binary_search(&node.name).is_ok() || self.0.is_left(&node.name))
+    /// Whether the node's kubelet, or another component on the node, still needs the target's patch release.
+    pub(crate) fn is_needed_by_node(self, node: &NodeRow) -> bool {
+        node.is_judged()
+            && (self.0.short.binary_search(&node.name).is_ok() || self.0.has_work_left_on_node(&node.name))
     }
 
-    pub(crate) fn has_build(self) -> bool {
-        self.0.goal.release.has_build()
+    pub(crate) fn has_vendor_build_number(self) -> bool {
+        self.0.goal.release.has_vendor_build()
     }
 
     fn kubelet_release(self, node: &NodeRow) -> Option<Release> {
         let version = node.kubelet.version.as_ref()?.parse().ok()?;
-        Some(Release::of_kubelet(&version, &node.labels).as_precise_as(self.0.goal.release))
+        Some(Release::of_kubelet(&version, &node.labels).truncated_to_precision_of(self.0.goal.release))
     }
 
-    /// How many of these nodes run each release; `None` for an unread one.
-    pub(crate) fn kubelets<'n>(
+    /// Counts these nodes by the release of their kubelet. The key `None` counts those whose version could not be read.
+    pub(crate) fn count_kubelets_by_release<'n>(
         self,
         nodes: impl Iterator<Item = &'n NodeRow>,
     ) -> BTreeMap<Option<Release>, usize> {
@@ -53,16 +54,19 @@ impl<'a> Patch<'a> {
 
     /// The text of the patch column for these nodes ("below", "2 below", "done", "?" or "-"), and whether any is
     /// below the patch.
-    pub(crate) fn cell<'n>(self, nodes: impl Iterator<Item = &'n NodeRow>) -> (String, bool) {
+    pub(crate) fn status_text_and_any_needs_patch<'n>(
+        self,
+        nodes: impl Iterator<Item = &'n NodeRow>,
+    ) -> (String, bool) {
         let judged: Vec<&NodeRow> = nodes.filter(|node| node.is_judged()).collect();
-        let below = judged.iter().filter(|node| self.is_below(node)).count();
+        let below = judged.iter().filter(|node| self.is_needed_by_node(node)).count();
         let text = match below {
             0 if judged.is_empty() => "-".to_owned(),
             0 if judged.iter().any(|node| {
                 node.has_unread_version()
                     || self
                         .kubelet_release(node)
-                        .is_some_and(|it| it.compare(self.0.goal.release) == Order::Unknown)
+                        .is_some_and(|it| it.compare(self.0.goal.release) == ReleaseOrder::Unknown)
             }) =>
             {
                 "?".to_owned()
@@ -75,8 +79,8 @@ impl<'a> Patch<'a> {
     }
 }
 
-/// The pools of the report, with the steps of a patch too.
-pub(crate) fn pools(report: &Judgement) -> Vec<PoolRow> {
+/// The pools of the report. The step numbers of each pool include the steps that install the target's patch release.
+pub(crate) fn pools_with_patch_step_numbers(report: &Judgement) -> Vec<PoolRow> {
     let mut pools = report.pools();
     let planned = report.plan.as_ref().map_or(0, |plan| plan.steps.len());
     for step in report.patched.iter().flat_map(|plan| &plan.steps[planned..]) {

@@ -19,22 +19,22 @@ pub struct Style {
     pub quiet: bool,
     pub sort_by: Option<SortBy>,
     pub group_by: Option<GroupBy>,
-    /// `-l`: the rows to show.
+    /// `-l`: the selector that chooses which nodes are shown.
     pub selector: Option<crate::inventory::selector::Selector>,
     pub only_problems: bool,
-    /// `--view`; `None` decides by the height of the terminal.
+    /// `--view`: whether the table has a row for each node or for each pool. With `None`, the terminal's height decides.
     pub view: Option<View>,
     pub details: bool,
 }
 
 impl Style {
     /// Whether `-l` or `--only` is given.
-    pub(crate) fn selects_rows(&self) -> bool {
+    pub(crate) fn has_node_filter(&self) -> bool {
         self.selector.is_some() || self.only_problems
     }
 
-    /// The flags that select rows, as they were typed: `-l pool/gpu --only problems`.
-    pub(crate) fn row_flags(&self) -> String {
+    /// The command-line flags that filter the nodes, as they were typed: `-l pool/gpu --only problems`.
+    pub(crate) fn node_filter_cli_flags(&self) -> String {
         let selector = self.selector.as_ref().map(|selector| format!("-l {selector}"));
         let only = self.only_problems.then(|| "--only problems".to_owned());
         selector.into_iter().chain(only).collect::<Vec<_>>().join(" ")
@@ -45,7 +45,7 @@ impl Style {
 pub enum View {
     /// One row for each node.
     Nodes,
-    /// One row for each pool and pair of versions.
+    /// One row for each pool and each combination of kubelet and kube-proxy versions in it.
     Pools,
 }
 
@@ -64,7 +64,7 @@ pub enum GroupBy {
     Zone,
 }
 
-pub(crate) const fn sign_of(verdict: Verdict) -> &'static str {
+pub(crate) const fn verdict_symbol(verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::Blocked => "✗",
         Verdict::Unknown => "?",

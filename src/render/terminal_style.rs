@@ -6,18 +6,18 @@
 
 use owo_colors::{OwoColorize, Style as Ink, XtermColors};
 
-use crate::render::{Style, escape, node_rows, sign_of};
-use crate::report::{CellState, Judgement, Preflight, Severity, Verdict, Verified};
+use crate::render::{Style, escape, node_rows, verdict_symbol};
+use crate::report::{CellState, Judgement, PreflightAnswer, Severity, Verdict, VerifyAnswer};
 
 /// The meaning of a text, which decides its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Paint {
     Good,
-    /// At the limit of the policy.
+    /// Text about something that is at the limit of the skew policy.
     Limit,
     Bad,
     Newer,
-    /// Less important, not assessed or not judged.
+    /// Text that is less important, or about something that was not checked.
     Faint,
     Strong,
 }
@@ -46,7 +46,7 @@ impl Paint {
         }
     }
 
-    pub(crate) const fn of_state(state: CellState) -> Self {
+    pub(crate) const fn of_skew_state(state: CellState) -> Self {
         match state {
             CellState::Ok => Self::Good,
             CellState::AtLimit => Self::Limit,
@@ -66,23 +66,23 @@ impl Paint {
 
     /// The colour of the first line of a report. Without a target it shows today's state.
     pub(crate) fn of_headline(report: &Judgement) -> Self {
-        match report.preflight() {
-            Some(Preflight::Stop) => return Self::Bad,
-            Some(Preflight::Go)
+        match report.preflight_answer() {
+            Some(PreflightAnswer::Stop) => return Self::Bad,
+            Some(PreflightAnswer::Go)
                 if report.verdict == Verdict::Ready
                     && report.in_policy == Some(true)
-                    && report.control_plane_down().is_none() =>
+                    && report.first_control_plane_down_risk().is_none() =>
             {
                 return Self::Good;
             }
-            Some(Preflight::Go) => return Self::Limit,
+            Some(PreflightAnswer::Go) => return Self::Limit,
             None => {}
         }
-        match report.verified() {
-            Some(Verified::NotDone) => return Self::Bad,
-            Some(Verified::Unknown) => return Self::Newer,
-            Some(Verified::Done) if report.in_policy != Some(true) => return Self::Limit,
-            Some(Verified::Done) | None => {}
+        match report.verify_answer() {
+            Some(VerifyAnswer::NotDone) => return Self::Bad,
+            Some(VerifyAnswer::Unknown) => return Self::Newer,
+            Some(VerifyAnswer::Done) if report.in_policy != Some(true) => return Self::Limit,
+            Some(VerifyAnswer::Done) | None => {}
         }
         match (report.verdict, &report.target, report.in_policy) {
             (_, None, Some(false)) => Self::Bad,
@@ -124,18 +124,19 @@ impl TerminalStyle {
         Self { width: None, ..self }
     }
 
-    /// `text`, escaped and with only those characters that can be shown.
-    pub(crate) fn plain(self, text: &str) -> String {
+    /// Escapes the characters of `text` that could control a terminal, and converts it to ASCII if the terminal lacks
+    /// UTF-8.
+    pub(crate) fn escape_for_terminal(self, text: &str) -> String {
         let visible = escape::visible(text);
         if self.utf8 {
             visible.into_owned()
         } else {
-            escape::ascii(&visible)
+            escape::transliterate_to_ascii(&visible)
         }
     }
 
     /// Colours each line of `text`, which must be escaped already.
-    pub(crate) fn paint(self, text: &str, paint: Paint) -> String {
+    pub(crate) fn colorize(self, text: &str, paint: Paint) -> String {
         if !self.color || text.is_empty() {
             return text.to_owned();
         }
@@ -145,41 +146,41 @@ impl TerminalStyle {
         lines.collect::<Vec<_>>().join("\n")
     }
 
-    pub(crate) const fn has_signs(self) -> bool {
+    pub(crate) const fn supports_unicode_symbols(self) -> bool {
         self.utf8
     }
 
     /// The ellipsis that replaces text which was left out.
-    pub(crate) const fn dots(self) -> &'static str {
+    pub(crate) const fn ellipsis(self) -> &'static str {
         if self.utf8 { "…" } else { "..." }
     }
 
-    pub(crate) const fn mark(self, state: CellState) -> &'static str {
+    pub(crate) const fn skew_state_symbol_or_word(self, state: CellState) -> &'static str {
         if self.utf8 {
-            node_rows::sign_of_state(state)
+            node_rows::skew_state_symbol(state)
         } else {
-            node_rows::state_word(state)
+            node_rows::skew_state_word(state)
         }
     }
 
-    pub(crate) const fn verdict_mark(self, verdict: Verdict) -> &'static str {
+    pub(crate) const fn verdict_symbol_or_word(self, verdict: Verdict) -> &'static str {
         if self.utf8 {
-            sign_of(verdict)
+            verdict_symbol(verdict)
         } else {
             verdict.name()
         }
     }
 
     /// Breaks `text`, which is escaped already, at the terminal's width. All lines are indented by `margin`, and those
-    /// after the first also by `hanging`.
-    pub(crate) fn wrapped(self, text: &str, margin: usize, hanging: usize) -> String {
+    /// after the first also by `hanging_indent`.
+    pub(crate) fn wrap_to_terminal_width(self, text: &str, margin: usize, hanging_indent: usize) -> String {
         let first = " ".repeat(margin);
         let Some(width) = self.width else {
             return format!("{first}{text}");
         };
         let text = &mark_unbreakable_blanks(text);
-        let rest = " ".repeat(margin + hanging);
-        let options = textwrap::Options::new(width.max(margin + hanging + 20))
+        let rest = " ".repeat(margin + hanging_indent);
+        let options = textwrap::Options::new(width.max(margin + hanging_indent + 20))
             .initial_indent(&first)
             .subsequent_indent(&rest)
             // A terminal wraps a long URL by itself, and it can then still be clicked or copied.
@@ -262,13 +263,16 @@ mod tests {
         };
         let text = "節点 節点 節点 節点 節点 節点";
         assert_eq!(
-            theme(Some(24)).wrapped(text, 2, 2),
+            theme(Some(24)).wrap_to_terminal_width(text, 2, 2),
             "  節点 節点 節点 節点\n    節点 節点"
         );
-        assert_eq!(theme(None).wrapped(text, 2, 2), format!("  {text}"));
+        assert_eq!(
+            theme(None).wrap_to_terminal_width(text, 2, 2),
+            format!("  {text}")
+        );
         let text = "on batch (3 nodes), web (1 node) in step 2";
         assert_eq!(
-            theme(Some(20)).wrapped(text, 0, 0),
+            theme(Some(20)).wrap_to_terminal_width(text, 0, 0),
             "on batch (3 nodes),\nweb (1 node) in\nstep 2"
         );
     }

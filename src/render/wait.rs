@@ -3,86 +3,99 @@
 use std::collections::BTreeMap;
 
 use super::sentences::health::{
-    LEFT_AND_LEAVING, START_CONTROLLER, container_trouble, describe_node_command, log_command,
-    missing_components,
+    LEFT_AND_LEAVING, START_CONTROLLER, container_problem_text, describe_node_command, log_command,
+    missing_components_phrase,
 };
 use super::sentences::{
-    count, gap_reason, list, names, reason_asking_for_json_version, risk, with_thousands_separators,
+    advice_to_add_version_json, count_with_noun, gap_reason, list, names, risk, with_thousands_separators,
 };
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
-use crate::inventory::gap::{GapReason, Grant};
-use crate::inventory::runs::Down;
+use crate::inventory::gap::{GapReason, RbacGrant};
+use crate::inventory::runs::DownReason;
 use crate::inventory::selector::{MOST_POOLS, NodeSelector, pool_names};
-use crate::platforms::Spec;
+use crate::platforms::PlatformSpec;
 use crate::report::{Mode, Source};
 use crate::typed_words::shell_word;
-use crate::wait::{Alarm, Condition, Doubt, Match, Progress, State, Subject, Wait};
+use crate::wait::{
+    Alarm, AwaitedObject, AwaitedState, Condition, ConditionProgress, ConditionSubject, MissingDataReason,
+    WaitTracker,
+};
 
-/// How many objects a line names.
+/// How many nodes or pods a message of `kubectl skew wait` names before it counts the others.
 const NAMED: usize = 5;
-/// How many of the pending objects the "waiting for" part names.
+/// How many nodes or pods the text "waiting for …" names before it counts the others.
 const AWAITED: usize = 3;
 
-/// The line that shows how far a condition is: `pool gpu: 1 of 2 nodes run 1.35`, and whatever else keeps it from
-/// holding.
-pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> String {
-    let Progress {
+/// The progress line for one condition of `kubectl skew wait`: `pool gpu: 1 of 2 nodes run 1.35`, and anything else that
+/// keeps the condition from being met.
+pub(crate) fn wait_progress_line(
+    progress: &ConditionProgress,
+    mode: Mode,
+    platform: &PlatformSpec,
+) -> String {
+    let ConditionProgress {
         condition, matches, ..
     } = progress;
     let noun = match condition.subject {
-        Subject::Nodes => "node",
-        Subject::Component(component) => component.name(),
-        Subject::DaemonSet(_) => Component::KubeProxy.name(),
-        Subject::ControlPlane => "component",
+        ConditionSubject::Nodes => "node",
+        ConditionSubject::Component(component) => component.name(),
+        ConditionSubject::DaemonSet(_) => Component::KubeProxy.name(),
+        ConditionSubject::ControlPlane => "component",
     };
-    let number = |is: &dyn Fn(&State) -> bool| matches.iter().filter(|it| is(&it.state)).count();
+    let number = |is: &dyn Fn(&AwaitedState) -> bool| matches.iter().filter(|it| is(&it.state)).count();
     let not_running = matches
         .iter()
-        .filter(|it| it.state == State::Reached && !it.runs_goal_version())
+        .filter(|it| it.state == AwaitedState::Reached && !it.is_up_at_awaited_version())
         .count();
     // The version of a pod is not read until it has started. On a node that is joining, the node is given as the cause.
     let not_started = matches.iter().filter(|it| {
         matches!(
             (&it.state, &it.down),
-            (State::Unread(_), Some(Down::Container(_))) | (State::Unread(Component::KubeProxy), Some(_))
+            (AwaitedState::Unread(_), Some(DownReason::Container(_)))
+                | (AwaitedState::Unread(Component::KubeProxy), Some(_))
         )
     });
     let not_started = not_started.count();
     let counted = matches
         .iter()
-        .filter(|it| it.runs_goal_version() || it.state == State::NotReady);
-    let beyond = match (counted.clone().any(|it| it.is_beyond), progress.is_rollback) {
+        .filter(|it| it.is_up_at_awaited_version() || it.state == AwaitedState::NotReady);
+    let beyond = match (
+        counted.clone().any(|it| it.is_past_awaited_version),
+        progress.is_rollback,
+    ) {
         (false, _) => "",
         (true, false) => " or newer",
         (true, true) => " or older",
     };
-    let mut parts = vec![match number(&|state| !matches!(state, State::Stopped(_))) {
-        0 => format!("no {noun} matches"),
-        all => format!(
-            "{} of {} {} {}{beyond}",
-            with_thousands_separators(counted.count()),
-            count(all, noun),
-            if all == 1 { "runs" } else { "run" },
-            condition.goal
-        ),
-    }];
-    let stopped = |name| number(&|state| *state == State::Stopped(name));
+    let mut parts = vec![
+        match number(&|state| !matches!(state, AwaitedState::Stopped(_))) {
+            0 => format!("no {noun} matches"),
+            all => format!(
+                "{} of {} {} {}{beyond}",
+                with_thousands_separators(counted.count()),
+                count_with_noun(all, noun),
+                if all == 1 { "runs" } else { "run" },
+                condition.goal
+            ),
+        },
+    ];
+    let stopped = |name| number(&|state| *state == AwaitedState::Stopped(name));
     let others = [
-        (number(&|state| *state == State::NotReady), "not Ready"),
+        (number(&|state| *state == AwaitedState::NotReady), "not Ready"),
         (not_running + not_started, "not running"),
         (stopped("etcd"), "etcd not running"),
         (
             stopped(Component::CloudControllerManager.name()),
             "cloud-controller-manager not running",
         ),
-        (number(&|state| *state == State::Missing), "missing"),
+        (number(&|state| *state == AwaitedState::Missing), "missing"),
         (
-            number(&|state| matches!(state, State::Unread(_))) - not_started,
+            number(&|state| matches!(state, AwaitedState::Unread(_))) - not_started,
             "with an unknown version",
         ),
         (
-            number(&|state| *state == State::LacksProxy),
+            number(&|state| *state == AwaitedState::LacksProxy),
             "without a kube-proxy pod",
         ),
     ];
@@ -92,35 +105,39 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
         (!progress.leaving.is_empty()).then(|| format!("leaving: {}", names(&progress.leaving, NAMED))),
     );
     parts.extend(progress.doubt.as_ref().map(|doubt| match doubt {
-        Doubt::Unread(GapReason::NoPods { namespace, is_live: true }) => format!(
+        MissingDataReason::Unread(GapReason::NoPods { namespace, is_live: true }) => format!(
             "the cluster lists no pod in namespace {namespace}: a proxy may filter the list, so use a role that sees all \
              pods, or if there are none, {}",
-            advice_without_pods(progress)
+            advice_if_no_pods_are_listed(progress)
         ),
-        Doubt::Unread(reason) => {
-            reason_asking_for_json_version(reason, mode, platform).unwrap_or_else(|| gap_reason(reason))
+        MissingDataReason::Unread(reason) => {
+            advice_to_add_version_json(reason, mode, platform).unwrap_or_else(|| gap_reason(reason))
         }
-        Doubt::Controllers(unchecked) => risk::unchecked(unchecked),
-        Doubt::Fewer {
+        MissingDataReason::Controllers(unchecked) => risk::what_was_not_checked_and_why(unchecked),
+        MissingDataReason::Fewer {
             component,
             now,
             at_start,
         } => format!(
             "{} now, {at_start} when the wait began",
-            count(*now, component.name())
+            count_with_noun(*now, component.name())
         ),
     }));
     parts.extend(
         progress
             .more_at_start
-            .map(|then| format!("{} matched when the wait began", count(then, noun))),
+            .map(|then| format!("{} matched when the wait began", count_with_noun(then, noun))),
     );
     format!("{}: {}", condition_title(condition), parts.join("; "))
 }
 
-/// What to run instead of a condition that needs pods, for a cluster that lists none.
-fn advice_without_pods(progress: &Progress) -> String {
-    let Condition { nodes, goal, .. } = &progress.condition;
+/// The advice on what to check or wait for instead, if a condition needs pods and the cluster lists none.
+fn advice_if_no_pods_are_listed(progress: &ConditionProgress) -> String {
+    let Condition {
+        node_selectors: nodes,
+        goal,
+        ..
+    } = &progress.condition;
     if progress.condition.is_about_control_plane() {
         let back = if progress.is_rollback { " --rollback" } else { "" };
         return format!("check with --target {goal}{back} --verify --allow-incomplete");
@@ -133,15 +150,15 @@ fn advice_without_pods(progress: &Progress) -> String {
 /// Names what is still pending: `waiting for gpu-2 (cordoned)`. A few objects are all named. Among many, the cordoned
 /// nodes are named, because a stuck drain is on one of them, or else the first object. `None` if nothing is pending,
 /// and for a single node, which the title names.
-pub(crate) fn waiting_for_text(progress: &Progress, inventory: &Inventory) -> Option<String> {
+pub(crate) fn waiting_for_text(progress: &ConditionProgress, inventory: &Inventory) -> Option<String> {
     let is_about_nodes = progress.condition.is_about_nodes();
     if is_about_nodes && progress.condition.is_about_one_node() {
         return None;
     }
-    let left: Vec<&Match> = progress.pending().collect();
+    let left: Vec<&AwaitedObject> = progress.objects_still_awaited().collect();
     let is_cordoned =
-        |it: &Match| is_about_nodes && inventory.node(&it.name).is_some_and(|node| node.cordoned);
-    let mut named: Vec<&Match> = left.clone();
+        |it: &AwaitedObject| is_about_nodes && inventory.node(&it.name).is_some_and(|node| node.cordoned);
+    let mut named: Vec<&AwaitedObject> = left.clone();
     named.retain(|it| is_cordoned(it) || left.len() <= AWAITED);
     if named.is_empty() {
         named.push(left.first()?);
@@ -153,7 +170,7 @@ pub(crate) fn waiting_for_text(progress: &Progress, inventory: &Inventory) -> Op
             _ if is_cordoned(it) => format!("{} (cordoned)", it.name),
             // An answer of `/version` has no other name than its version.
             (
-                State::Runs {
+                AwaitedState::Runs {
                     component, version, ..
                 },
                 _,
@@ -169,18 +186,18 @@ pub(crate) fn waiting_for_text(progress: &Progress, inventory: &Inventory) -> Op
 }
 
 fn condition_title(condition: &Condition) -> String {
-    let nodes = condition.nodes.iter().map(|term| match term {
+    let nodes = condition.node_selectors.iter().map(|term| match term {
         NodeSelector::Node(name) => format!("node {name}"),
         NodeSelector::Pool(name) => format!("pool {name}"),
         NodeSelector::Label(..) | NodeSelector::Component(_) => term.to_string(),
     });
     let nodes = nodes.collect::<Vec<_>>().join(", ");
     let subject = match &condition.subject {
-        Subject::Nodes if nodes.is_empty() => return "all nodes".to_owned(),
-        Subject::Nodes => return nodes,
-        Subject::Component(component) => component.to_string(),
-        Subject::DaemonSet(name) => format!("DaemonSet {name}"),
-        Subject::ControlPlane => "control plane".to_owned(),
+        ConditionSubject::Nodes if nodes.is_empty() => return "all nodes".to_owned(),
+        ConditionSubject::Nodes => return nodes,
+        ConditionSubject::Component(component) => component.to_string(),
+        ConditionSubject::DaemonSet(name) => format!("DaemonSet {name}"),
+        ConditionSubject::ControlPlane => "control plane".to_owned(),
     };
     if nodes.is_empty() {
         subject
@@ -189,17 +206,23 @@ fn condition_title(condition: &Condition) -> String {
     }
 }
 
-/// Why a condition does not hold at the end, with the first objects by name.
-pub(crate) fn why_condition_is_unmet(progress: &Progress, inventory: &Inventory) -> String {
-    let pending = progress.pending().map(|it| {
+/// Why a condition of `kubectl skew wait` is still not met when the wait ends, with the names of the first few nodes or pods
+/// that it waits for.
+pub(crate) fn why_condition_is_unmet(progress: &ConditionProgress, inventory: &Inventory) -> String {
+    let pending = progress.objects_still_awaited().map(|it| {
         let name = &it.name;
-        if let (Some(down), State::Reached | State::Unread(_) | State::Missing | State::Stopped(_)) =
-            (&it.down, &it.state)
+        if let (
+            Some(down),
+            AwaitedState::Reached
+            | AwaitedState::Unread(_)
+            | AwaitedState::Missing
+            | AwaitedState::Stopped(_),
+        ) = (&it.down, &it.state)
         {
-            return not_running_text(it, down);
+            return why_object_is_not_running(it, down);
         }
         match &it.state {
-            State::Runs {
+            AwaitedState::Runs {
                 component,
                 version,
                 emulated,
@@ -207,32 +230,34 @@ pub(crate) fn why_condition_is_unmet(progress: &Progress, inventory: &Inventory)
                 let emulation = emulated.map_or_default(|minor| format!(" as {minor}"));
                 // An answer of `/version` has no other name than its version.
                 let own = if name == version { "the cluster" } else { name };
-                let advice = if progress.is_leaving(it) {
+                let advice = if progress.is_on_removed_or_stopped_node(it) {
                     format!(" and is {LEFT_AND_LEAVING}")
                 } else {
                     String::new()
                 };
                 format!("{own} runs {component} {version}{emulation}{advice}")
             }
-            State::Unread(component) => format!("{name} shows no {component} version"),
-            State::LacksProxy => format!("{name} has no kube-proxy pod"),
-            State::Missing => format!("{name} is missing"),
-            State::NotReady | State::Reached | State::Stopped(_) => format!("{name} is not Ready"),
+            AwaitedState::Unread(component) => format!("{name} shows no {component} version"),
+            AwaitedState::LacksProxy => format!("{name} has no kube-proxy pod"),
+            AwaitedState::Missing => format!("{name} is missing"),
+            AwaitedState::NotReady | AwaitedState::Reached | AwaitedState::Stopped(_) => {
+                format!("{name} is not Ready")
+            }
         }
     });
     let pending: Vec<String> = pending.collect();
     let why = match &progress.doubt {
         _ if !pending.is_empty() => names(&pending, NAMED),
-        Some(Doubt::Unread(reason)) if let Some(grant) = reason.grant() => {
+        Some(MissingDataReason::Unread(reason)) if let Some(grant) = reason.missing_rbac_grant() => {
             format!(
                 "something that could match was not read; {}",
-                needed_permission(&grant)
+                needed_permission_phrase(&grant)
             )
         }
-        Some(Doubt::Unread(_) | Doubt::Controllers(_)) => {
+        Some(MissingDataReason::Unread(_) | MissingDataReason::Controllers(_)) => {
             "something that could match was not read".to_owned()
         }
-        Some(Doubt::Fewer { component, .. }) => format!("a {component} has not come back"),
+        Some(MissingDataReason::Fewer { component, .. }) => format!("a {component} has not come back"),
         None if !progress.leaving.is_empty() => "only leaving nodes match".to_owned(),
         None => no_match_message(&progress.condition, inventory),
     };
@@ -240,7 +265,7 @@ pub(crate) fn why_condition_is_unmet(progress: &Progress, inventory: &Inventory)
 }
 
 /// Names the permission that is missing: `that needs the permission to list daemonsets.apps`.
-fn needed_permission(grant: &Grant) -> String {
+fn needed_permission_phrase(grant: &RbacGrant) -> String {
     let dot = if grant.group.is_empty() { "" } else { "." };
     let within = (grant.namespace.as_ref()).map_or_default(|it| format!(" in namespace {it}"));
     format!(
@@ -251,12 +276,12 @@ fn needed_permission(grant: &Grant) -> String {
 
 /// Why `--fail-on-newer` ends the wait, and what to do; empty if no awaited kubelet is too new.
 pub(crate) fn too_new_kubelet_messages(
-    all: &[Progress],
+    progress_per_condition: &[ConditionProgress],
     inventory: &Inventory,
     source: &Source,
 ) -> Vec<String> {
-    let causes = all.iter().filter_map(|progress| {
-        let nodes = progress.awaited_nodes_newer_than_goal(inventory).map(|node| {
+    let causes = progress_per_condition.iter().filter_map(|progress| {
+        let nodes = progress.nodes_newer_than_awaited_minor(inventory).map(|node| {
             let version = node.kubelet.raw.as_deref().unwrap_or_default();
             format!("{} runs kubelet {version}", node.name)
         });
@@ -276,54 +301,58 @@ pub(crate) fn too_new_kubelet_messages(
     lines
 }
 
-fn not_running_text(matched: &Match, down: &Down) -> String {
+fn why_object_is_not_running(matched: &AwaitedObject, down: &DownReason) -> String {
     match down {
-        Down::Node(node) if *node == matched.name => format!("{node} is not Ready"),
-        Down::Node(node) => format!("{} is on {node}, which is NotReady", matched.name),
-        Down::Container(container) => format!("{} {}", container.pod, container_trouble(container)),
-        Down::Controller(name) => format!("controller {name} does not run"),
-        Down::Missing(node, own) if *node == matched.name => format!("{} on {node}", missing_components(own)),
-        Down::Missing(node, _) => format!("{} is missing on {node}", matched.name),
+        DownReason::Node(node) if *node == matched.name => format!("{node} is not Ready"),
+        DownReason::Node(node) => format!("{} is on {node}, which is NotReady", matched.name),
+        DownReason::Container(container) => {
+            format!("{} {}", container.pod, container_problem_text(container))
+        }
+        DownReason::Controller(name) => format!("controller {name} does not run"),
+        DownReason::Missing(node, own) if *node == matched.name => {
+            format!("{} on {node}", missing_components_phrase(own))
+        }
+        DownReason::Missing(node, _) => format!("{} is missing on {node}", matched.name),
     }
 }
 
 /// The alarms for problems that waiting will probably not fix, each with what to look at.
 pub(crate) fn alarms_for_lasting_problems(
-    progress: &Progress,
-    wait: &Wait,
+    progress: &ConditionProgress,
+    wait: &WaitTracker,
     inventory: &Inventory,
-    flags: &str,
+    kubectl_flags: &str,
 ) -> Vec<Alarm> {
     let condition = &progress.condition;
     let is_unmatched = progress.matches.is_empty() && progress.leaving.is_empty() && progress.doubt.is_none();
     let unmatched = is_unmatched.then(|| Alarm {
         object: condition.to_string(),
         line: format!("{condition}: {}", no_match_message(condition, inventory)),
-        may_pass: false,
+        is_usually_temporary: false,
     });
     let stalling = progress.stalling.iter().map(|node| Alarm {
         object: format!("node/{node}"),
         line: format!(
             "node {node} is NotReady and can stall the update of kube-proxy on all nodes, until it is repaired or its \
              Node is removed; see: {}",
-            describe_node_command(node, flags)
+            describe_node_command(node, kubectl_flags)
         ),
-        may_pass: wait.is_joining_or_being_replaced(node),
+        is_usually_temporary: wait.is_joining_or_being_replaced(node),
     });
-    let down = progress.pending().filter_map(|it| {
+    let down = progress.objects_still_awaited().filter_map(|it| {
         let down = it.down.as_ref()?;
         let may_pass = match down {
-            Down::Node(node) if progress.stalling.binary_search(node).is_ok() => return None,
-            Down::Node(node) => wait.is_joining_or_being_replaced(node),
-            Down::Container(container) if !container.has_failed() => return None,
-            Down::Container(container) => {
-                !container.is_stuck()
+            DownReason::Node(node) if progress.stalling.binary_search(node).is_ok() => return None,
+            DownReason::Node(node) => wait.is_joining_or_being_replaced(node),
+            DownReason::Container(container) if !container.has_failed() => return None,
+            DownReason::Container(container) => {
+                !container.is_crash_looping_or_cannot_start()
                     && it
                         .node
                         .as_ref()
                         .is_some_and(|node| wait.is_joining_or_being_replaced(node))
             }
-            Down::Missing(..) | Down::Controller(_) => false,
+            DownReason::Missing(..) | DownReason::Controller(_) => false,
         };
         Some((down, may_pass))
     });
@@ -331,25 +360,28 @@ pub(crate) fn alarms_for_lasting_problems(
         .collect::<BTreeMap<_, _>>()
         .into_iter()
         .map(|(down, may_pass)| {
-            let (object, line) = alarm_object_and_line(down, progress, inventory, flags);
+            let (object, line) = alarm_key_and_message(down, progress, inventory, kubectl_flags);
             Alarm {
                 object,
                 line,
-                may_pass,
+                is_usually_temporary: may_pass,
             }
         });
     unmatched.into_iter().chain(stalling).chain(down).collect()
 }
 
-/// The object and the line of an [`Alarm`].
-fn alarm_object_and_line(
-    down: &Down,
-    progress: &Progress,
+/// The key that identifies an [`Alarm`] (a warning that something awaited does not run), and its message with what to look
+/// at.
+fn alarm_key_and_message(
+    down: &DownReason,
+    progress: &ConditionProgress,
     inventory: &Inventory,
-    flags: &str,
+    kubectl_flags: &str,
 ) -> (String, String) {
     let way_out = |node: &str| {
-        let is_worker = inventory.node(node).is_some_and(|it| !it.is_server());
+        let is_worker = inventory
+            .node(node)
+            .is_some_and(|it| !it.is_control_plane_or_etcd_host());
         if progress.condition.is_about_nodes() && is_worker && progress.matches.len() > 1 {
             format!(
                 " (to go on without it: --exclude {})",
@@ -360,33 +392,33 @@ fn alarm_object_and_line(
         }
     };
     match down {
-        Down::Node(node) => (
+        DownReason::Node(node) => (
             format!("node/{node}"),
             format!(
                 "node {node} is NotReady{}; see: {}",
                 way_out(node),
-                describe_node_command(node, flags)
+                describe_node_command(node, kubectl_flags)
             ),
         ),
-        Down::Controller(name) => (
+        DownReason::Controller(name) => (
             format!("controlnode/{name}"),
             format!("controller {name} does not run, unless it is just restarting. {START_CONTROLLER}"),
         ),
-        Down::Missing(node, own) => (
+        DownReason::Missing(node, own) => (
             format!("node/{node} {:?}", own.components),
             format!(
                 "{} on {node}; unless it is just restarting, look there at {}",
-                missing_components(own),
+                missing_components_phrase(own),
                 own.look_at
             ),
         ),
-        Down::Container(container) => (
+        DownReason::Container(container) => (
             format!("pod/{} {:?}", container.pod, container.reason),
             format!(
                 "{} {}; see: {}",
                 container.pod,
-                container_trouble(container),
-                log_command(container, flags)
+                container_problem_text(container),
+                log_command(container, kubectl_flags)
             ),
         ),
     }
@@ -396,7 +428,7 @@ fn no_match_message(condition: &Condition, inventory: &Inventory) -> String {
     let pools = pool_names(&inventory.nodes);
     if pools.is_empty()
         || !condition
-            .nodes
+            .node_selectors
             .iter()
             .any(|term| matches!(term, NodeSelector::Pool(_)))
     {

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use foldhash::HashMap;
 
-use super::controllers::with_controllers;
-use super::good_until::with_good_until_rounded_down;
-use super::rows::{sorted_node_rows, stray_proxy_row};
+use super::controllers::with_k0s_controller_rows;
+use super::good_until::round_supported_minors_down_to_offered;
+use super::rows::{row_for_kube_proxy_without_known_node, sorted_node_rows};
 use super::{
-    ControlPlane, Expects, FindingRow, InstanceRow, OutToday, PolicyInForce, ReadVersion, Report, Severity,
-    Source,
+    ControlPlane, ExpectedProgress, FindingRow, InstanceRow, OutToday, PolicyInForce, ReadVersion, Report,
+    Severity, Source,
 };
 use crate::inventory::assumption::{Assumed, Excluded};
 use crate::inventory::component::Component;
@@ -24,9 +24,9 @@ use crate::policy::skew_policy::Policy;
 use crate::policy::target::TargetKind;
 use crate::policy::waivers::Accepted;
 
-/// The parts of a report.
+/// The inputs from which a report is assembled: the cluster, its assessment, the plan and the options.
 pub struct ReportParts<'a> {
-    /// The cluster, which is owned so that the rows can take its text without a copy.
+    /// The cluster. It is owned, so that its strings can be moved into the report without a copy.
     pub inventory: Inventory,
     pub assessment: Assessment,
     pub policy: &'a Policy,
@@ -35,24 +35,24 @@ pub struct ReportParts<'a> {
     pub no_plan: Option<NoPlan>,
     /// For each finding of the assessment, the numbers of the steps that resolve it.
     pub mending: Vec<Vec<usize>>,
-    /// Whether something on the node with this name has not reached the goal.
+    /// Whether a component on the node with this name has not reached the target version yet.
     pub is_left: &'a dyn Fn(&str) -> bool,
     /// The keys of the findings that would fail the gate without a target. With `--verify`, they fail this gate too.
     pub keys_failing_today: BTreeSet<String>,
-    /// Whether a path over several minors fails the gate.
+    /// Whether the gate fails if the target is more than one control plane upgrade away (`--fail-on-skip`).
     pub fail_on_skip: bool,
-    pub expects: Expects,
+    pub expects: ExpectedProgress,
     pub accepted: Vec<Accepted>,
     pub source: Source,
     pub assumed: Vec<Assumed>,
     pub excluded: Vec<Excluded>,
 }
 
-/// Puts the report together, whatever the order of the input.
+/// Puts the report together. Its lists are sorted, so the order in which objects were read does not matter.
 pub fn assemble(parts: ReportParts<'_>) -> Report {
     let (inventory, assessment) = (parts.inventory, parts.assessment);
     let control_plane = control_plane_summary(&inventory, &assessment);
-    let out_today = OutToday::of(&assessment.findings);
+    let out_today = OutToday::from_findings(&assessment.findings);
     let findings = finding_rows(&inventory, assessment.findings, parts.mending, |it| {
         let is_skip = parts.fail_on_skip && matches!(it.evidence, Evidence::Path(_));
         (is_skip || assessment.gate.fails_on(it.severity)) && !assessment.accepted.covers(it)
@@ -62,7 +62,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
     let kind = assessment.target.as_ref().map(|it| it.kind);
     let is_ahead = matches!(kind, Some(TargetKind::Hop(_) | TargetKind::Rollback(_)));
     let is_left = |node: &str| !is_ahead && (parts.is_left)(node);
-    with_good_until_rounded_down(Report {
+    round_supported_minors_down_to_offered(Report {
         source: parts.source,
         policy: PolicyInForce {
             name: parts.policy.name.clone(),
@@ -78,9 +78,13 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         out_today,
         gate: assessment.gate,
         control_plane,
-        kubectl: inventory.kubectl.as_ref().map(read_version),
+        kubectl: inventory.kubectl.as_ref().map(version_text_and_minor),
         columns: assessment.columns,
-        stray_kube_proxies: inventory.stray_proxies.iter().map(stray_proxy_row).collect(),
+        stray_kube_proxies: inventory
+            .stray_proxies
+            .iter()
+            .map(row_for_kube_proxy_without_known_node)
+            .collect(),
         nodes: sorted_node_rows(inventory, &assessment.rows, &findings, &assessment.gaps, is_left),
         path: parts.path,
         plan: parts.plan,
@@ -101,7 +105,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
 fn finding_rows(
     inventory: &Inventory,
     findings: Vec<Finding>,
-    resolving_steps: Vec<Vec<usize>>,
+    step_numbers_per_finding: Vec<Vec<usize>>,
     fails_gate: impl Fn(&Finding) -> bool,
 ) -> Vec<FindingRow> {
     let pools: HashMap<_, _> = inventory.nodes.iter().map(|it| (&it.name, &it.pool)).collect();
@@ -124,10 +128,15 @@ fn finding_rows(
             evidence: finding.evidence,
         }
     };
-    findings.into_iter().zip(resolving_steps).map(row).collect()
+    findings
+        .into_iter()
+        .zip(step_numbers_per_finding)
+        .map(row)
+        .collect()
 }
 
-/// The number of minors that the broken limit allows, and the number that upstream allows.
+/// How many minors of skew the broken limit allows, and how many the upstream policy allows; `None` if the evidence has
+/// no such limit.
 pub(super) fn allowed_and_upstream_skew(evidence: &Evidence) -> (Option<u16>, Option<u16>) {
     match evidence.limit() {
         Some(Limit::Minors {
@@ -138,7 +147,7 @@ pub(super) fn allowed_and_upstream_skew(evidence: &Evidence) -> (Option<u16>, Op
 }
 
 impl OutToday {
-    pub(crate) fn of(findings: &[Finding]) -> Self {
+    pub(crate) fn from_findings(findings: &[Finding]) -> Self {
         let mut nodes = BTreeSet::new();
         let mut components = BTreeSet::new();
         for finding in findings.iter().filter(|finding| finding.is_out_of_policy_today()) {
@@ -160,7 +169,7 @@ impl OutToday {
     }
 }
 
-fn read_version(version: &Version) -> ReadVersion {
+fn version_text_and_minor(version: &Version) -> ReadVersion {
     ReadVersion {
         version: Some(version.raw().to_owned()),
         minor: Some(version.minor()),
@@ -176,7 +185,7 @@ fn control_plane_summary(inventory: &Inventory, assessment: &Assessment) -> Cont
         running: inventory.running,
         min_compatibility: inventory.min_compatibility,
         answers: describe_apiserver_answers(inventory),
-        instances: with_controllers(instances, inventory),
+        instances: with_k0s_controller_rows(instances, inventory),
     }
 }
 
@@ -194,7 +203,7 @@ fn instance_row(instance: &Instance) -> InstanceRow {
     }
 }
 
-/// The result of asking several apiservers for their version.
+/// A summary such as "3 live, 3 answers, all 1.36.4", if several kube-apiservers were asked for their version.
 fn describe_apiserver_answers(inventory: &Inventory) -> Option<String> {
     let connections = inventory.connections?;
     let running = inventory.running.filter(|running| *running > 1)?;

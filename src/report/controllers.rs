@@ -5,12 +5,16 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Version;
 use crate::inventory::{InstanceSource, Inventory};
 
-/// The source of the version of a k0s controller, in [`InstanceRow::from`].
+/// The value of [`InstanceRow::from`] for a k0s controller whose version was read from its `ControlNode` object.
 const CONTROL_NODE: &str = "controlNode";
 
-/// Adds the k0s controllers to the rows: judged ones get their source, and the others get a row of their own. Those stay
-/// out of the inventory, so that no rule and no step can take a removed controller for a running one.
-pub(super) fn with_controllers(mut rows: Vec<InstanceRow>, inventory: &Inventory) -> Vec<InstanceRow> {
+/// Adds the k0s controllers to the report's control plane instances. One that is already listed as a kube-apiserver is
+/// marked as read from its `ControlNode`; any other is added as not checked. The latter are only in the report, so that
+/// no skew rule or plan step mistakes a removed controller for a running one.
+pub(super) fn with_k0s_controller_rows(
+    mut rows: Vec<InstanceRow>,
+    inventory: &Inventory,
+) -> Vec<InstanceRow> {
     let controllers = &inventory.extras.controllers;
     for controller in controllers.iter().filter(|_| inventory.hosted.is_none()) {
         let version = controller.parsed_version();

@@ -2,7 +2,7 @@
 
 use super::{Judgement, Verdict};
 
-/// Many clusters, sorted by name.
+/// The results of a run over several clusters, sorted by cluster name.
 #[derive(Clone, Debug)]
 pub struct Fleet {
     pub rows: Vec<FleetRow>,
@@ -12,22 +12,24 @@ pub struct Fleet {
 
 #[derive(Clone, Debug)]
 pub struct FleetRow {
-    /// The contexts of the cluster, beginning with the one that was used to read it; or its dump.
+    /// The kubeconfig contexts that lead to the cluster, beginning with the one that was used to read it; or the name of
+    /// its dump.
     pub names: Vec<String>,
     /// Whether nothing is left of the cluster's upgrade to the target.
     pub is_done: bool,
     /// Why the cluster could not be judged; `None` if it was judged.
     pub unjudged: Option<String>,
-    /// The judgement of the cluster, as a run for it alone would give.
+    /// The full result for this cluster, the same as if it had been checked alone.
     pub report: Judgement,
 }
 
 impl Fleet {
-    /// Decides the exit code. A cluster that could not be judged fails; with `--fail-on never` only under `--verify`.
+    /// Collects the clusters' results and decides the exit code. A cluster that could not be checked fails the run,
+    /// unless `never_fails` (`--fail-on never`) is set and `--verify` is not.
     pub fn new(rows: Vec<FleetRow>, never_fails: bool) -> Self {
         let fails = |row: &FleetRow| {
             !row.report.gate.passed
-                || row.unjudged.is_some() && (!never_fails || row.report.verified().is_some())
+                || row.unjudged.is_some() && (!never_fails || row.report.verify_answer().is_some())
         };
         let exit_code = if rows.iter().any(fails) { 2 } else { 0 };
         Self { rows, exit_code }
@@ -35,7 +37,7 @@ impl Fleet {
 
     /// How many judged clusters have that verdict for the target. Clusters without a target, or already at it, do not
     /// count.
-    pub(crate) fn count(&self, verdict: Verdict) -> usize {
+    pub(crate) fn count_clusters_with_verdict(&self, verdict: Verdict) -> usize {
         let of = |row: &&FleetRow| {
             row.report.target.is_some() && row.unjudged.is_none() && row.report.verdict == verdict
         };

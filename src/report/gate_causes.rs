@@ -1,47 +1,48 @@
 //! Why the gate fails. The gate of a judgement is settled here, from these causes alone, and every format names them.
 
-use super::judgement::{Expects, Judgement, Outcome};
+use super::judgement::{ExpectedProgress, Judgement, UpgradeOutcome};
 use super::model::{FindingRow, Report};
 use crate::inventory::gap::Gap;
-use crate::plan::rest::Rest;
+use crate::plan::rest::TargetProgress;
 use crate::policy::evidence::{Evidence, Path};
 use crate::policy::gate::Gate;
 use crate::policy::verdict::Severity;
 use crate::risks::{Risk, Unchecked};
 
 #[derive(Clone, Copy)]
-pub(crate) enum GateCause<'a> {
+pub(crate) enum GateFailureCause<'a> {
     Finding(&'a FindingRow),
     Gap(&'a Gap),
     Risk(&'a Risk),
-    /// `--verify` has found something that has not reached the goal.
-    Left(&'a Rest),
-    /// `--verify` cannot confirm the goal, because the patch of a component is unknown.
-    UnknownPatch(&'a Rest),
-    /// `--verify` has found that all nodes which the goal includes are leaving the cluster.
+    /// `--verify` has found a component that has not reached the target version.
+    Left(&'a TargetProgress),
+    /// `--verify` cannot confirm that the target is reached, because the patch version of a component is unknown.
+    UnknownPatch(&'a TargetProgress),
+    /// `--verify` has found that all nodes which the upgrade includes are being removed or are stopped.
     AllLeaving,
-    /// A step drains a node, and the check of drains that was asked for was not made.
+    /// A step drains a node, and the requested check of disruption budgets (`--check-drains`) was not made.
     Drains(&'a Unchecked),
 }
 
-/// The answer of `--verify`.
+/// The answer of `--verify`: whether the upgrade or rollback is complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Verified {
+pub(crate) enum VerifyAnswer {
     NotDone,
     Unknown,
     Done,
 }
 
-/// The answer of `--preflight`.
+/// The answer of `--preflight`: whether the upgrade may start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Preflight {
+pub(crate) enum PreflightAnswer {
     Go,
     Stop,
 }
 
-impl<'a> GateCause<'a> {
-    /// The key of the finding or risk. A gap has none, and is `not-assessed`.
-    pub(crate) fn key(self) -> &'a str {
+impl<'a> GateFailureCause<'a> {
+    /// The key of the finding or risk. Other causes have none: an unfinished upgrade is `not-done`, and missing data is
+    /// `not-assessed`.
+    pub(crate) fn finding_or_risk_key(self) -> &'a str {
         match self {
             Self::Finding(finding) => &finding.key,
             Self::Left(_) | Self::AllLeaving => "not-done",
@@ -54,7 +55,10 @@ impl<'a> GateCause<'a> {
 impl Report {
     /// The minors on the way to the target, if this finding lists them and fails the gate only because of
     /// `--fail-on-skip`.
-    pub(crate) fn failing_skip_in<'a>(&self, finding: &'a FindingRow) -> Option<&'a Path> {
+    pub(crate) fn path_if_finding_fails_on_skipped_minors<'a>(
+        &self,
+        finding: &'a FindingRow,
+    ) -> Option<&'a Path> {
         match &finding.evidence {
             Evidence::Path(path) if finding.fails_gate && !self.gate.fails_on(finding.severity) => Some(path),
             _ => None,
@@ -62,19 +66,20 @@ impl Report {
     }
 
     /// The path to the target, if `--fail-on-skip` is among the reasons why the gate fails.
-    pub(crate) fn failing_skip(&self) -> Option<&Path> {
+    pub(crate) fn path_if_gate_fails_on_skipped_minors(&self) -> Option<&Path> {
         self.findings
             .iter()
-            .find_map(|finding| self.failing_skip_in(finding))
+            .find_map(|finding| self.path_if_finding_fails_on_skipped_minors(finding))
     }
 }
 
 impl Judgement {
-    /// Why the gate fails: what is left, then findings, gaps and risks. Empty if it passes.
-    pub(crate) fn gate_causes(&self) -> impl Iterator<Item = GateCause<'_>> {
-        let verifies = self.expects == Expects::End;
+    /// Why the gate fails, in this order: components that have not reached the target, findings, missing data, and risks.
+    /// Empty if it passes.
+    pub(crate) fn gate_failure_causes(&self) -> impl Iterator<Item = GateFailureCause<'_>> {
+        let verifies = self.expects == ExpectedProgress::AtTarget;
         let rest = self.rest.as_ref().filter(|_| verifies);
-        let left = rest.filter(|_| self.outcome == Outcome::Unfinished);
+        let left = rest.filter(|_| self.outcome == UpgradeOutcome::Unfinished);
         let unknown = rest.filter(|it| !it.unknown.is_empty() && !self.gate.allow_incomplete);
         // What was not read is not verified, even with `--fail-on never`.
         let of_gaps = Gate {
@@ -88,74 +93,76 @@ impl Judgement {
             .filter(move |gap| of_gaps.fails_on_gap(gap));
         let risks = self.risks.iter().filter(|risk| risk.fails_gate());
         let are_all_leaving = left.is_none() && rest.is_some_and(|rest| rest.is_all_leaving);
-        (left.map(GateCause::Left).into_iter())
-            .chain(are_all_leaving.then_some(GateCause::AllLeaving))
-            .chain(findings.map(GateCause::Finding))
-            .chain(gaps.map(GateCause::Gap))
-            .chain(unknown.map(GateCause::UnknownPatch))
-            .chain(risks.map(GateCause::Risk))
-            .chain(self.unchecked_that_fail_gate().map(GateCause::Drains))
+        (left.map(GateFailureCause::Left).into_iter())
+            .chain(are_all_leaving.then_some(GateFailureCause::AllLeaving))
+            .chain(findings.map(GateFailureCause::Finding))
+            .chain(gaps.map(GateFailureCause::Gap))
+            .chain(unknown.map(GateFailureCause::UnknownPatch))
+            .chain(risks.map(GateFailureCause::Risk))
+            .chain(self.skipped_checks_failing_gate().map(GateFailureCause::Drains))
     }
 
     /// Whether the gate fails because the check in `unchecked` was not made.
-    pub(crate) fn is_required(&self, unchecked: &Unchecked) -> bool {
+    pub(crate) fn gate_fails_on_skipped_check(&self, unchecked: &Unchecked) -> bool {
         self.requires_drain_check && unchecked.is_about_drains()
     }
 
-    pub(crate) fn unchecked_that_fail_gate(&self) -> impl Iterator<Item = &Unchecked> {
-        self.unchecked.iter().filter(|it| self.is_required(it))
+    pub(crate) fn skipped_checks_failing_gate(&self) -> impl Iterator<Item = &Unchecked> {
+        self.unchecked
+            .iter()
+            .filter(|it| self.gate_fails_on_skipped_check(it))
     }
 
     /// The answer of `--verify`, or `None` if that was not asked.
-    pub(crate) fn verified(&self) -> Option<Verified> {
+    pub(crate) fn verify_answer(&self) -> Option<VerifyAnswer> {
         let is_seen = |cause| {
             !matches!(
                 cause,
-                GateCause::Gap(_) | GateCause::UnknownPatch(_) | GateCause::Drains(_)
+                GateFailureCause::Gap(_) | GateFailureCause::UnknownPatch(_) | GateFailureCause::Drains(_)
             )
         };
-        (self.expects == Expects::End).then(|| {
-            if self.gate_causes().any(is_seen) {
-                Verified::NotDone
+        (self.expects == ExpectedProgress::AtTarget).then(|| {
+            if self.gate_failure_causes().any(is_seen) {
+                VerifyAnswer::NotDone
             } else if self.outcome.has_nothing_left() && self.gate.passed {
-                Verified::Done
+                VerifyAnswer::Done
             } else {
-                Verified::Unknown
+                VerifyAnswer::Unknown
             }
         })
     }
 
     /// The answer of `--preflight`, which is the result of the gate; `None` if that was not asked.
-    pub(crate) fn preflight(&self) -> Option<Preflight> {
+    pub(crate) fn preflight_answer(&self) -> Option<PreflightAnswer> {
         let answer = if self.gate.passed {
-            Preflight::Go
+            PreflightAnswer::Go
         } else {
-            Preflight::Stop
+            PreflightAnswer::Stop
         };
         self.asks_preflight.then_some(answer)
     }
 
-    /// Whether the answer is DONE.
-    pub(crate) fn is_done(&self) -> bool {
-        let is_expected = self.expects != Expects::Move || self.reached.is_some();
-        match self.verified() {
-            Some(verified) => verified == Verified::Done,
+    /// Whether the report says DONE: the upgrade or rollback to the target is complete.
+    pub(crate) fn is_version_change_complete(&self) -> bool {
+        let is_expected = self.expects != ExpectedProgress::BeforeTarget || self.reached.is_some();
+        match self.verify_answer() {
+            Some(verified) => verified == VerifyAnswer::Done,
             None => is_expected && self.outcome.has_nothing_left() && self.in_policy == Some(true),
         }
     }
 
     /// Whether `--fail-on-risk` is among the reasons why the gate fails.
-    pub(crate) fn fails_on_risk(&self) -> bool {
-        self.gate_causes().any(|cause| match cause {
-            GateCause::Risk(risk) => !(self.asks_preflight && risk.stops_preflight()),
-            _ => matches!(cause, GateCause::Drains(_)),
+    pub(crate) fn gate_fails_by_fail_on_risk_flag(&self) -> bool {
+        self.gate_failure_causes().any(|cause| match cause {
+            GateFailureCause::Risk(risk) => !(self.asks_preflight && risk.fails_preflight_check()),
+            _ => matches!(cause, GateFailureCause::Drains(_)),
         })
     }
 
     /// Decides the gate as the last stage: it passes exactly if there is no cause for it to fail.
     pub(crate) fn with_gate_decided(mut self) -> Self {
-        let passed = self.gate_causes().next().is_none();
-        self.report.gate = self.gate.with_result(passed);
+        let passed = self.gate_failure_causes().next().is_none();
+        self.report.gate = self.gate.with_passed_and_exit_code(passed);
         self
     }
 }

@@ -3,45 +3,45 @@
 use std::ops::Deref;
 
 use super::as_read::AsRead;
-use super::good_until::GoodUntil;
+use super::good_until::SupportedControlPlaneMinors;
 use super::model::Report;
 use crate::advice::Advice;
-use crate::collect::masking::Masker;
+use crate::collect::masking::SecretMasker;
 use crate::plan::facts::PlanFacts;
-use crate::plan::rest::Rest;
+use crate::plan::rest::TargetProgress;
 use crate::plan::steps::Plan;
 use crate::policy::question::Target;
 use crate::risks::{Risk, Unchecked};
 
-/// How far the cluster is from the goal, by its versions.
+/// How far the cluster's versions have progressed towards the target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Outcome {
+pub(crate) enum UpgradeOutcome {
     /// There is no target, or it is below the control plane.
     NoGoal,
-    /// The cluster is one of many, and is past the target.
+    /// The cluster is one of several that are checked together, and its control plane is newer than the target.
     Beyond,
-    /// Something that the goal includes has not reached it.
+    /// A component that the upgrade or rollback includes has not reached the target.
     Unfinished,
-    /// Everything that was read has reached the goal, but a required version or a patch is unknown.
+    /// Everything that was read has reached the target, but a required version or a patch version is unknown.
     Unconfirmed,
     Done,
 }
 
-impl Outcome {
+impl UpgradeOutcome {
     pub(crate) const fn has_nothing_left(self) -> bool {
         matches!(self, Self::Done | Self::Beyond)
     }
 }
 
-/// Where the question expects the cluster to be, relative to the target.
+/// Where the flags of a run expect the cluster to be, relative to the target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Expects {
-    /// The cluster has not reached the target yet.
-    Move,
+pub enum ExpectedProgress {
+    /// The cluster is expected not to have reached the target yet.
+    BeforeTarget,
     /// The cluster may be before the target or at it: `--allow-reached`.
-    Either,
+    BeforeOrAtTarget,
     /// The cluster must be at the target: `--verify`.
-    End,
+    AtTarget,
 }
 
 /// When a live cluster was read. All values compare as equal, because a later read of the same state is no change for
@@ -61,37 +61,40 @@ impl PartialEq for ReadAt {
 pub struct Judgement {
     pub(crate) report: Report,
     pub(crate) plan_facts: PlanFacts,
-    pub(crate) good_until: GoodUntil,
-    /// The steps of the plan and then those of a patch, if a patch has steps.
+    pub(crate) good_until: SupportedControlPlaneMinors,
+    /// The plan followed by the steps that install a patch version; `None` if there are no such steps.
     pub(crate) patched: Option<Plan>,
     pub(crate) advice: Advice,
-    /// The credentials with which the cluster was read. Where a server repeats them, they are masked in the output.
-    pub(crate) masker: Masker,
+    /// Hides the credentials that were used to read the cluster, wherever the output would repeat them from a server's
+    /// response.
+    pub(crate) masker: SecretMasker,
     pub(crate) risks: Vec<Risk>,
     pub(crate) unchecked: Vec<Unchecked>,
     /// Whether the plan drains nodes, and the disruption budgets were not read in full.
     pub(crate) lacks_drain_check: bool,
-    /// Whether a missing check of drains fails the gate: `--check-drains` was typed beside `--fail-on-risk`.
+    /// Whether the gate fails if disruption budgets could not be checked for a drain: `--check-drains` was given with
+    /// `--fail-on-risk`.
     pub(crate) requires_drain_check: bool,
     /// Whether `--check-drains` was typed.
     pub(crate) asks_for_drains: bool,
-    /// Whether the question is that of `--preflight`.
+    /// Whether `--preflight` was given with the target of an upgrade.
     pub(crate) asks_preflight: bool,
     /// Whether a node was read from a row of a printed table, and not from a Node object.
     pub(crate) has_table_rows: bool,
     /// Whether a dump has the pods of OpenShift's control plane, and not the ClusterOperators with their versions.
     pub(crate) lacks_operators: bool,
     pub(crate) reached: Option<String>,
-    /// The goal and what is left of it; `None` if there is no goal.
-    pub(crate) rest: Option<Rest>,
-    /// What is still below the target in a cluster that is one of many and whose control plane is past the target. Such a
-    /// cluster has no goal.
-    pub(crate) behind: Option<Rest>,
-    pub(crate) outcome: Outcome,
-    /// The selectors of `--exclude` whose nodes may be gone by now.
+    /// The target version, and the components that have not reached it yet; `None` if there is no version to reach.
+    pub(crate) rest: Option<TargetProgress>,
+    /// The components that are still below the target, in a run over several clusters where this cluster's control plane
+    /// is already past the target. `rest` is then `None`.
+    pub(crate) behind: Option<TargetProgress>,
+    pub(crate) outcome: UpgradeOutcome,
+    /// The selectors of `--exclude` that match no node. `--allow-reached` tolerates them, because the upgrade may have
+    /// removed their nodes.
     pub(crate) unmatched_excludes: Vec<String>,
     pub(crate) cordoned_hosts: Vec<String>,
-    /// The judged workers that need not run, such as those that are being removed; sorted.
+    /// The workers that are being removed or are stopped on purpose, except virtual and excluded ones; sorted.
     pub(crate) leaving: Vec<String>,
     /// The nodes that host the control plane or etcd, sorted.
     pub(crate) servers: Vec<String>,
@@ -100,29 +103,31 @@ pub struct Judgement {
 }
 
 impl Judgement {
-    /// Replaces `next` or `+N` by what it means now, so that a target does not move with the cluster.
+    /// Replaces `next`, `+N` or the implied target of a rollback with the minor that it means now, so that the target
+    /// stays the same while a watched cluster changes.
     #[cfg_attr(
         not(any(feature = "live", feature = "tui")),
         expect(dead_code, reason = "nothing follows a cluster")
     )]
-    pub(crate) fn pin_relative_target(&self, target: &mut Option<Target>) {
+    pub(crate) fn replace_relative_target_with_minor(&self, target: &mut Option<Target>) {
         if let (None | Some(Target::Next | Target::Plus(_)), Some(rest)) = (&target, &self.rest) {
             *target = Some(Target::Minor(rest.goal.minor()));
         }
     }
 
-    /// The plan as people are shown it, including the steps that install a patch.
-    pub(crate) fn whole_plan(&self) -> Option<&Plan> {
+    /// The plan that the output shows, including the steps that install a patch version.
+    pub(crate) fn plan_including_patch_steps(&self) -> Option<&Plan> {
         self.patched.as_ref().or(self.plan.as_ref())
     }
 
-    /// How to carry out the plan: each pool's own deadline, what a step also does, and the commands.
+    /// How to carry out the plan: the commands for each step, its side effects, and how long each pool's upgrade can
+    /// wait.
     pub fn advice(&self) -> &Advice {
         &self.advice
     }
 
-    /// The target, if it counts as reached because all kube-apiservers run it. The report is then about today, and has
-    /// a plan only while something else is left of the upgrade.
+    /// The target as text, if all kube-apiservers already run it. The report then checks the cluster as it is now, and
+    /// has a plan only if other components have yet to reach the target.
     pub fn reached(&self) -> Option<&str> {
         self.reached.as_deref()
     }
@@ -137,8 +142,8 @@ impl Judgement {
         self.risks.iter().filter(move |risk| risk.steps().contains(&step))
     }
 
-    /// Drains and k0s controllers that could not be checked. This changes no verdict. Drains fail the gate if
-    /// a step has one, with both `check_drains` and `fail_on_risk`.
+    /// The checks of node drains and of k0s controllers that could not be made. They change no verdict. A missing check
+    /// of drains fails the gate if a step drains a node and both `check_drains` and `fail_on_risk` are set.
     pub fn unchecked(&self) -> &[Unchecked] {
         &self.unchecked
     }
@@ -148,7 +153,7 @@ impl Judgement {
         self.as_read.as_ref()
     }
 
-    /// The report alone.
+    /// Takes the [`Report`] out, and drops the advice and the risks.
     pub fn into_report(self) -> Report {
         self.report
     }

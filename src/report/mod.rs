@@ -28,13 +28,13 @@ pub use crate::policy::waivers::{Accepted, WaiverState};
 pub use as_read::AsRead;
 #[doc(hidden)]
 pub use assemble::{ReportParts, assemble};
-pub(crate) use gate_causes::{GateCause, Preflight, Verified};
+pub(crate) use gate_causes::{GateFailureCause, PreflightAnswer, VerifyAnswer};
 #[doc(hidden)]
-pub use judgement::Expects;
+pub use judgement::ExpectedProgress;
 pub use judgement::Judgement;
-pub(crate) use judgement::{Outcome, ReadAt};
+pub(crate) use judgement::{ReadAt, UpgradeOutcome};
 pub use model::{
     ControlPlane, FindingRow, InstanceRow, Mode, NodeRow, OutToday, PolicyInForce, PoolRow, ProxyRow,
     ReadVersion, Report, Source, StrayProxy, Summary,
 };
-pub(crate) use objections::Objection;
+pub(crate) use objections::Caveat;

@@ -14,12 +14,12 @@ use crate::inventory::gap::Gap;
 use crate::inventory::platform::{Detected, Mark};
 use crate::inventory::version::{Minor, Version};
 use crate::plan::steps::{NoPlan, Plan};
-use crate::platforms::{Product, Spec};
+use crate::platforms::{DetectedProduct, PlatformSpec};
 use crate::policy::rules::{Rule, post_upgrade, rollback};
 use crate::policy::waiver_index::WaiverIndex;
-use crate::run_flags::{RunFlags, Use};
+use crate::run_flags::{PrintedCommand, RunFlags};
 
-/// The judgement of one cluster.
+/// The result of checking one cluster against the version skew policy.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Report {
@@ -27,7 +27,7 @@ pub struct Report {
     pub policy: PolicyInForce,
     /// The platform that upgrades the control plane.
     pub platform: Option<Detected>,
-    pub(crate) product: Product,
+    pub(crate) product: DetectedProduct,
     /// The answer of `/version`.
     pub server_version: Option<String>,
     pub target: Option<TargetAsked>,
@@ -39,21 +39,22 @@ pub struct Report {
     pub gate: Gate,
     pub control_plane: ControlPlane,
     pub kubectl: Option<ReadVersion>,
-    /// The minors of the matrix: those of the path, or of the preview without a target.
+    /// The control plane minors that each node is checked against: those on the way to the target, or the next few
+    /// without a target.
     pub columns: Vec<Minor>,
     /// One row for each node: worst first, then by pool, then by name.
     pub nodes: Vec<NodeRow>,
-    /// kube-proxies on nodes that are not listed, or without a node; sorted by pod.
+    /// The kube-proxy pods that have no node, or whose Node was not read; sorted by pod name.
     pub stray_kube_proxies: Vec<StrayProxy>,
-    /// The upgrade path, with a row for each hop.
+    /// The upgrade path: one entry for each control plane minor on the way to the target.
     pub path: Vec<PathHop>,
-    /// The plan; `None` if the target is not a hop, or if too little was read.
+    /// The steps that lead to the target; `None` if no plan is needed, or if too little of the cluster was read.
     pub plan: Option<Plan>,
     /// Why there is no plan, although the target needs one.
     pub no_plan: Option<NoPlan>,
     /// The findings: by severity, highest first, then by key.
     pub findings: Vec<FindingRow>,
-    /// What was not assessed: required gaps first.
+    /// What could not be assessed, such as missing data. Entries that make the verdict unknown come first.
     pub not_assessed: Vec<Gap>,
     pub lagging_kubelets: Vec<LaggingKubelet>,
     pub(crate) lagging_managers: Vec<Component>,
@@ -63,27 +64,28 @@ pub struct Report {
     pub accepted: Vec<Accepted>,
     pub(crate) waiver_index: WaiverIndex,
     pub(crate) shared_waivers: Option<super::waivers::SharedWaivers>,
-    pub(crate) expects: super::Expects,
+    pub(crate) expects: super::ExpectedProgress,
 }
 
-/// What is out of policy today, from the warnings and blockers about today.
+/// The nodes and control plane components that break the skew policy now, before any upgrade: those that a warning or a
+/// blocker about the current state names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OutToday {
-    /// Nodes, because of their kubelets or kube-proxies; sorted.
+    /// The names of the nodes whose kubelet or kube-proxy breaks the skew policy today, sorted.
     pub nodes: Vec<String>,
-    /// Control-plane components, in the order of an upgrade.
+    /// The control plane components that break the skew policy today, in the order of an upgrade.
     pub components: Vec<Component>,
 }
 
-/// A finding with everything that is derived from it.
+/// A finding as a report shows it: with its key, the affected nodes, pools and versions, and the steps that resolve it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct FindingRow {
     pub rule: &'static Rule,
     pub key: String,
     pub severity: Severity,
-    /// The evidence, from which the sentences are written.
+    /// The facts behind the finding, from which its message is written.
     pub evidence: Evidence,
     /// All affected nodes, sorted by name.
     pub nodes: Vec<String>,
@@ -107,7 +109,7 @@ pub struct FindingRow {
 pub struct Source {
     pub mode: Mode,
     pub context: Option<String>,
-    /// The cluster or address of `--cluster` or `--server`, if that is not where the context leads.
+    /// The value of `--cluster` or `--server`, if it selects another cluster than the kubeconfig context does.
     pub elsewhere: Option<String>,
     pub api_server: Option<String>,
     /// The flags with which kubectl connects to the same cluster, quoted for a shell, each after a blank.
@@ -122,13 +124,13 @@ pub struct Source {
     pub captured_at: Option<String>,
     /// The age of the dump in seconds.
     pub age_seconds: Option<i64>,
-    /// The place of each object, for formats that link to it.
+    /// Where each Kubernetes object is in the dump's files, for output formats that link to it.
     pub locations: Vec<Location>,
 }
 
 impl Report {
     /// The schedulers and controller managers that must be upgraded before kube-apiserver reaches this minor.
-    pub(crate) fn managers_blocking(&self, minor: Minor) -> Vec<&'static str> {
+    pub(crate) fn managers_blocking_upgrade_to(&self, minor: Minor) -> Vec<&'static str> {
         let is_ahead = self.control_plane.newest < Some(minor);
         let managers = self.lagging_managers.iter().filter(|_| is_ahead);
         managers.map(|it| it.name()).collect()
@@ -137,22 +139,22 @@ impl Report {
     /// The schedulers and controller managers that must be upgraded before kube-apiserver reaches the target.
     pub(crate) fn managers_blocking_target(&self) -> Vec<&'static str> {
         let target = self.target.as_ref().and_then(TargetAsked::hop);
-        target.map_or_default(|minor| self.managers_blocking(minor))
+        target.map_or_default(|minor| self.managers_blocking_upgrade_to(minor))
     }
 
     /// The description of the platform that upgrades the control plane.
-    pub(crate) fn spec(&self) -> &'static Spec {
-        self.product.spec(self.platform.as_ref())
+    pub(crate) fn platform_spec(&self) -> &'static PlatformSpec {
+        self.product.spec_of_variant_or_platform(self.platform.as_ref())
     }
 
-    /// The platform whose procedure the operator follows.
-    pub(crate) fn platform_for_advice(&self) -> &'static Spec {
-        self.product.platform_for_advice(self.platform.as_ref())
+    /// The platform whose upgrade instructions the user is shown.
+    pub(crate) fn platform_for_upgrade_instructions(&self) -> &'static PlatformSpec {
+        self.product.spec_for_runbook(self.platform.as_ref())
     }
 }
 
 impl Source {
-    /// A source of which nothing but its kind is known.
+    /// A source with only its mode (live cluster, files or example) set, and all other fields empty.
     pub fn of(mode: Mode) -> Self {
         Self {
             mode,
@@ -172,7 +174,9 @@ impl Source {
     /// A live cluster that was read with these connection flags.
     #[doc(hidden)]
     pub fn connected_with(connection: RunFlags) -> Self {
-        let kubectl_flags = connection.shell_text_for_hint(Use::Kubectl).to_string();
+        let kubectl_flags = connection
+            .shell_text_without_variables(PrintedCommand::Kubectl)
+            .to_string();
         Self {
             kubectl_flags,
             connection,
@@ -180,7 +184,8 @@ impl Source {
         }
     }
 
-    /// The name of the cluster: its context if that leads there, else its own name, its server or the first of its files.
+    /// The name to show for the cluster: a `--cluster` or `--server` that overrides the context, else the context, the
+    /// server's address or the first file of the dump.
     pub fn cluster(&self) -> &str {
         let named = [&self.elsewhere, &self.context, &self.api_server]
             .into_iter()
@@ -199,7 +204,7 @@ impl Source {
 pub enum Mode {
     Live,
     Files,
-    /// The built-in cluster.
+    /// The built-in example cluster.
     Example,
 }
 
@@ -209,7 +214,8 @@ pub enum Mode {
 pub struct PolicyInForce {
     pub name: String,
     pub source: String,
-    /// The evidence for the platform whose policy this is; `None` if the user named the policy, or for the default.
+    /// What in the cluster identified the platform whose policy this is; `None` if the user named the policy, or for the
+    /// default.
     pub detected_from: Option<Mark>,
 }
 
@@ -235,7 +241,7 @@ pub struct InstanceRow {
     pub version: Option<String>,
     pub minor: Option<Minor>,
     pub emulated_minor: Option<Minor>,
-    /// The source of the version: `version`, `pod`, `serverNode` …
+    /// Where the instance's version was read from, such as `version` (the `/version` endpoint), `pod` or `serverNode`.
     pub from: &'static str,
     pub image: Option<String>,
     pub judged: bool,
@@ -249,7 +255,7 @@ pub struct ReadVersion {
     pub minor: Option<Minor>,
 }
 
-/// A node with its versions, and its state today and at each later minor.
+/// A node in a report: its versions, and its version skew against the control plane today and at each future minor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(
     clippy::struct_excessive_bools,
@@ -272,25 +278,27 @@ pub struct NodeRow {
     pub os: Option<String>,
     /// Whether the node's kubelet is below the target.
     pub lagging: bool,
-    /// Whether the node's kubelet is below the target, and the rollout does not list the node.
+    /// Whether the node's kubelet is below the target, and `--rollout` was given without this node.
     pub left_behind: bool,
-    /// The labels that `-l` needs.
+    /// The node labels that were kept so that the label selector of `-l` can be applied, as keys and values.
     pub labels: Vec<(String, String)>,
     pub kubelet: ReadVersion,
     pub kube_proxy: Vec<ProxyRow>,
-    /// The distance between kubelet and kube-proxy.
+    /// How many minors apart the node's kubelet and kube-proxy are; the largest distance if it has several kube-proxies.
     pub pair_distance: Option<u16>,
     /// The newest control-plane minor that the node supports.
     pub good_until: Option<Minor>,
     /// Whether something that runs on the node is too old for today's newest apiserver.
     pub is_out_today: bool,
-    /// Whether a blocker, a warning or a gap names the node, or one of its cells is out of policy or unread.
+    /// Whether the node needs attention: a blocker, a warning or missing data names it, it has yet to reach the target,
+    /// or its state is out of policy or unknown today or at a later minor.
     pub is_problem: bool,
-    /// Whether a version on the node is unread, or a kube-proxy may have been missed, so that `good_until` is only an
-    /// upper limit.
+    /// Whether the version of the node's kubelet or kube-proxy is unknown, or a kube-proxy may have been missed, so that
+    /// `good_until` is only an upper limit.
     pub half_unread: bool,
     pub now: Cell,
-    /// One cell for each of [`Report::columns`]. Nodes with the same minors share them.
+    /// The node's skew with the control plane at each minor of [`Report::columns`]. Nodes with the same minors share the
+    /// list.
     pub hops: std::sync::Arc<[Cell]>,
 }
 
@@ -308,15 +316,15 @@ pub struct ProxyRow {
 }
 
 impl ProxyRow {
-    /// The minor and the version by which a finding judges this kube-proxy. A pod that is only starting counts if
-    /// `is_for_later_minor`: in a finding about a later minor.
-    pub(crate) fn judged_minor_and_version(&self, is_for_later_minor: bool) -> Option<(Minor, &str)> {
-        let starting = self.starting.as_ref().filter(|_| is_for_later_minor);
+    /// The minor and the full version of this kube-proxy, if known. With `includes_starting_pod`, a pod that is still
+    /// starting counts with its image tag, as it does in findings about a future control plane minor.
+    pub(crate) fn minor_and_version_to_check(&self, includes_starting_pod: bool) -> Option<(Minor, &str)> {
+        let starting = self.starting.as_ref().filter(|_| includes_starting_pod);
         (self.minor.zip(self.version.as_deref())).or(starting.map(|it| (it.minor(), it.raw())))
     }
 }
 
-/// A kube-proxy without a listed node.
+/// A kube-proxy pod that has no node, or whose Node was not read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct StrayProxy {
@@ -329,15 +337,16 @@ pub struct StrayProxy {
 #[non_exhaustive]
 pub struct Summary {
     pub nodes: usize,
-    /// How many nodes the policy judges.
+    /// How many nodes were checked: those that are neither virtual nor excluded.
     pub judged: usize,
     /// The number of nodes that are out of policy today.
     pub out_today: usize,
     /// The number of nodes whose kubelet must be upgraded before the control plane reaches the target.
     pub move_first: usize,
-    /// The number of nodes on which only the kube-proxy must be updated.
+    /// The number of nodes whose kube-proxy, but not whose kubelet, must be updated before the control plane reaches the
+    /// target.
     pub move_first_proxy_only: usize,
-    /// The number of gaps.
+    /// How many things could not be assessed: the length of [`Report::not_assessed`].
     pub not_assessed: usize,
 }
 
@@ -382,24 +391,24 @@ pub struct PoolRow {
     /// The name of the pool; `None` for nodes without a pool.
     pub name: Option<String>,
     pub nodes: usize,
-    /// How many of the pool's nodes the policy judges.
+    /// How many of the pool's nodes were checked: those that are neither virtual nor excluded.
     pub judged: usize,
     pub ready: usize,
     pub cordoned: usize,
-    /// The number of judged nodes for each kubelet minor; `None` if it is unread.
+    /// How many of the pool's checked nodes run each kubelet minor; the key `None` counts unknown versions.
     pub kubelets: BTreeMap<Option<Minor>, usize>,
-    /// The number of judged nodes for each kube-proxy minor; `None` if it is unread.
+    /// How many kube-proxies on the pool's checked nodes run each minor; the key `None` counts unknown versions.
     pub kube_proxies: BTreeMap<Option<Minor>, usize>,
-    /// The worst state of the pool's nodes today.
+    /// The worst version skew state among the pool's nodes, with the control plane as it is today.
     pub now: CellState,
-    /// The worst state of the pool's nodes at each of [`Report::columns`].
+    /// The worst state of the pool's nodes with the control plane at each minor of [`Report::columns`].
     pub hops: Vec<CellState>,
     /// The newest control-plane minor that all nodes of the pool support; `None` if one is unknown.
     pub good_until: Option<Minor>,
     pub(crate) is_out_today: bool,
-    /// Whether a version is unread, so that `good_until` is only an upper limit.
+    /// Whether a kubelet or kube-proxy version in the pool is unknown, so that `good_until` is only an upper limit.
     pub half_unread: bool,
-    /// The numbers of the plan steps that move the pool's nodes.
+    /// The numbers of the plan steps that upgrade or roll back the pool's nodes.
     pub steps: Vec<usize>,
 }
 
@@ -408,14 +417,14 @@ impl NodeRow {
         !self.is_virtual && !self.excluded
     }
 
-    /// Whether the version of the node's kubelet, or of a kube-proxy that was seen, is unread.
+    /// Whether the version of the node's kubelet, or of one of its kube-proxy pods, could not be read.
     pub(crate) fn has_unread_version(&self) -> bool {
         self.half_unread && (self.kubelet.minor.is_none() || !self.kube_proxy.is_empty())
     }
 }
 
 impl Report {
-    /// The pools by name, and at the end the nodes without one.
+    /// A summary of each node pool, sorted by name, followed by one for the nodes without a pool.
     pub fn pools(&self) -> Vec<PoolRow> {
         let mut by_name: BTreeMap<(bool, Option<&str>), Vec<&NodeRow>> = BTreeMap::new();
         for row in &self.nodes {
@@ -430,14 +439,21 @@ impl Report {
         }
         by_name
             .into_iter()
-            .map(|((_, name), rows)| self.pool_row(name, &rows, steps.remove(&name).unwrap_or_default()))
+            .map(|((_, name), rows)| {
+                self.summarize_pool(name, &rows, steps.remove(&name).unwrap_or_default())
+            })
             .collect()
     }
 
-    fn pool_row(&self, name: Option<&str>, rows: &[&NodeRow], steps: Vec<usize>) -> PoolRow {
-        let judged: Vec<&NodeRow> = rows.iter().copied().filter(|row| row.is_judged()).collect();
+    fn summarize_pool(
+        &self,
+        name: Option<&str>,
+        pool_nodes: &[&NodeRow],
+        plan_step_numbers: Vec<usize>,
+    ) -> PoolRow {
+        let judged: Vec<&NodeRow> = pool_nodes.iter().copied().filter(|row| row.is_judged()).collect();
         let worst = |state: &dyn Fn(&NodeRow) -> Option<CellState>| {
-            let states = rows.iter().filter_map(|row| state(row));
+            let states = pool_nodes.iter().filter_map(|row| state(row));
             states.min().unwrap_or(CellState::NotJudged)
         };
         let mut kubelets = BTreeMap::new();
@@ -450,10 +466,10 @@ impl Report {
         }
         PoolRow {
             name: name.map(str::to_owned),
-            nodes: rows.len(),
+            nodes: pool_nodes.len(),
             judged: judged.len(),
-            ready: rows.iter().filter(|row| row.ready == Some(true)).count(),
-            cordoned: rows.iter().filter(|row| row.cordoned).count(),
+            ready: pool_nodes.iter().filter(|row| row.ready == Some(true)).count(),
+            cordoned: pool_nodes.iter().filter(|row| row.cordoned).count(),
             kubelets,
             kube_proxies,
             now: worst(&|row| Some(row.now.state)),
@@ -467,7 +483,7 @@ impl Report {
                 .and_then(|minors| minors.into_iter().min()),
             is_out_today: judged.iter().any(|row| row.is_out_today),
             half_unread: judged.iter().any(|row| row.half_unread),
-            steps,
+            steps: plan_step_numbers,
         }
     }
 }

@@ -19,7 +19,7 @@ impl FindingRow {
         )
     }
 
-    /// The part of the finding about these nodes; `None` if there is none.
+    /// A copy of the finding that is limited to these nodes; `None` if it affects none of them.
     #[must_use]
     pub fn of_nodes(&self, rows: &[&NodeRow]) -> Option<Self> {
         let is_named = |row: &&&NodeRow| self.nodes.binary_search(&row.name).is_ok();
@@ -36,10 +36,11 @@ impl FindingRow {
         nodes.sort_unstable();
         let pools: BTreeSet<&String> = named.iter().filter_map(|row| row.pool.as_ref()).collect();
         let pools = pools.into_iter().cloned().collect();
-        Some(self.with_evidence(part.narrow_evidence(&self.evidence), nodes, pools))
+        Some(self.copy_with_narrowed_evidence(part.evidence_limited_to_subset(&self.evidence), nodes, pools))
     }
 
-    /// The part of the finding about this instance of the control plane; `None` if there is none.
+    /// A copy of the finding that is limited to this instance of a control plane component; `None` if it does not affect
+    /// it.
     #[must_use]
     pub fn of_instance(&self, row: &InstanceRow) -> Option<Self> {
         if self.rule.component != Some(row.component) {
@@ -84,15 +85,15 @@ impl FindingRow {
             _ => return None,
         };
         let nodes = evidence.nodes();
-        Some(self.with_evidence(evidence, nodes, self.pools.clone()))
+        Some(self.copy_with_narrowed_evidence(evidence, nodes, self.pools.clone()))
     }
 
-    /// The part of the finding that is about no listed node: kube-proxies on unlisted nodes, names that match no node, or
-    /// the cluster as a whole. `listed` has the names of all nodes.
+    /// The part of the finding that is about none of the nodes named in `listed` (all nodes of the report): kube-proxies
+    /// whose Node was not read, names that match no node, or the cluster as a whole.
     #[must_use]
     pub fn of_unlisted(&self, listed: &BTreeSet<&str>) -> Option<Self> {
         let is_listed = |subject: &Subject| subject.node().is_some_and(|node| listed.contains(node));
-        let unlisted = |groups: &[Group]| groups_with_subjects(groups, |subject| !is_listed(subject));
+        let unlisted = |groups: &[Group]| filter_instances_in_groups(groups, |subject| !is_listed(subject));
         let evidence = match &self.evidence {
             Evidence::Behind(behind) => Evidence::Behind(Behind {
                 groups: non_empty(unlisted(&behind.groups))?,
@@ -110,10 +111,15 @@ impl FindingRow {
             whole => whole.clone(),
         };
         let nodes = evidence.nodes();
-        Some(self.with_evidence(evidence, nodes, Vec::new()))
+        Some(self.copy_with_narrowed_evidence(evidence, nodes, Vec::new()))
     }
 
-    fn with_evidence(&self, evidence: Evidence, nodes: Vec<String>, pools: Vec<String>) -> Self {
+    fn copy_with_narrowed_evidence(
+        &self,
+        evidence: Evidence,
+        nodes: Vec<String>,
+        pools: Vec<String>,
+    ) -> Self {
         let (limit, upstream_limit) = allowed_and_upstream_skew(&evidence);
         Self {
             versions: evidence.versions(),
@@ -130,8 +136,9 @@ impl FindingRow {
     }
 }
 
-/// The groups with only the subjects that pass `keeps_subject`. A group without any is left out.
-fn groups_with_subjects(groups: &[Group], keeps_subject: impl Fn(&Subject) -> bool) -> Vec<Group> {
+/// A copy of the groups with only the component instances that pass `keeps_subject`. A group that becomes empty is left
+/// out.
+fn filter_instances_in_groups(groups: &[Group], keeps_subject: impl Fn(&Subject) -> bool) -> Vec<Group> {
     let groups = groups.iter().cloned().filter_map(|mut group| {
         group.subjects.retain(&keeps_subject);
         group.count = group.subjects.len();
@@ -145,7 +152,8 @@ fn non_empty<T>(list: Vec<T>) -> Option<Vec<T>> {
     (!list.is_empty()).then_some(list)
 }
 
-/// Some nodes of a finding, and all nodes that they are counted among.
+/// The nodes that a finding is narrowed to, such as those of one pool: `all` of them, and those among them that the
+/// finding names.
 struct NodeSubset<'a> {
     named: &'a [&'a NodeRow],
     all: &'a [&'a NodeRow],
@@ -153,23 +161,23 @@ struct NodeSubset<'a> {
 }
 
 impl NodeSubset<'_> {
-    fn narrow_evidence(&self, evidence: &Evidence) -> Evidence {
+    fn evidence_limited_to_subset(&self, evidence: &Evidence) -> Evidence {
         match evidence {
             Evidence::Behind(behind) => Evidence::Behind(Behind {
-                groups: self.narrow_groups(behind.component, &behind.groups),
-                judged: self.count_judged(behind.component, behind.judged),
+                groups: self.groups_limited_to_subset(behind.component, &behind.groups),
+                judged: self.count_checked_instances(behind.component, behind.judged),
                 fargate: self.names_in_subset(&behind.fargate),
                 ..*behind
             }),
             Evidence::Newer(newer) => Evidence::Newer(Newer {
-                groups: self.narrow_groups(newer.component, &newer.groups),
-                judged: self.count_judged(newer.component, newer.judged),
+                groups: self.groups_limited_to_subset(newer.component, &newer.groups),
+                judged: self.count_checked_instances(newer.component, newer.judged),
                 ..*newer
             }),
             Evidence::MustGoFirst(first) => Evidence::MustGoFirst(MustGoFirst {
                 newer: Newer {
-                    groups: self.narrow_groups(first.newer.component, &first.newer.groups),
-                    judged: self.count_judged(first.newer.component, first.newer.judged),
+                    groups: self.groups_limited_to_subset(first.newer.component, &first.newer.groups),
+                    judged: self.count_checked_instances(first.newer.component, first.newer.judged),
                     ..first.newer
                 },
                 fargate: self.names_in_subset(&first.fargate),
@@ -185,9 +193,13 @@ impl NodeSubset<'_> {
                 versions: Vec::new(),
                 ..*runtime
             }),
-            Evidence::UnreadableKubelets(nodes) => Evidence::UnreadableKubelets(self.narrow_nodes(nodes)),
-            Evidence::VirtualNodes(nodes) => Evidence::VirtualNodes(self.narrow_nodes(nodes)),
-            Evidence::WithoutKubeProxy(nodes) => Evidence::WithoutKubeProxy(self.narrow_nodes(nodes)),
+            Evidence::UnreadableKubelets(nodes) => {
+                Evidence::UnreadableKubelets(self.nodes_limited_to_subset(nodes))
+            }
+            Evidence::VirtualNodes(nodes) => Evidence::VirtualNodes(self.nodes_limited_to_subset(nodes)),
+            Evidence::WithoutKubeProxy(nodes) => {
+                Evidence::WithoutKubeProxy(self.nodes_limited_to_subset(nodes))
+            }
             Evidence::LeftBehind(left) => Evidence::LeftBehind(LeftBehind {
                 refused: left
                     .refused
@@ -196,7 +208,7 @@ impl NodeSubset<'_> {
                     .filter(|(_, nodes)| !nodes.is_empty())
                     .collect(),
                 versions: versions_reported_by(Component::Kubelet, self.named, &left.versions),
-                judged: self.count_judged(Component::Kubelet, left.judged),
+                judged: self.count_checked_instances(Component::Kubelet, left.judged),
                 set_by: left.set_by.clone(),
                 source: left.source.clone(),
                 ..*left
@@ -213,9 +225,9 @@ impl NodeSubset<'_> {
         }
     }
 
-    fn narrow_groups(&self, component: Component, groups: &[Group]) -> Vec<Group> {
+    fn groups_limited_to_subset(&self, component: Component, groups: &[Group]) -> Vec<Group> {
         if component.is_manager() {
-            return groups_with_subjects(groups, |it| {
+            return filter_instances_in_groups(groups, |it| {
                 self.named.iter().any(|row| it.node() == Some(&row.name))
             });
         }
@@ -224,7 +236,7 @@ impl NodeSubset<'_> {
             let proxies = row
                 .kube_proxy
                 .iter()
-                .filter_map(|proxy| Some(proxy.judged_minor_and_version(self.is_ahead)?.0));
+                .filter_map(|proxy| Some(proxy.minor_and_version_to_check(self.is_ahead)?.0));
             for minor in proxies.chain(row.kubelet.minor).collect::<BTreeSet<_>>() {
                 by_minor.entry(minor).or_default().push(row);
             }
@@ -233,7 +245,7 @@ impl NodeSubset<'_> {
             let group = &groups[groups.binary_search_by_key(&minor, |group| group.minor).ok()?];
             members.retain(|row| group_contains_node(group, row));
             let proxies = members.iter().flat_map(|row| &row.kube_proxy);
-            let proxies = proxies.filter_map(|proxy| proxy.judged_minor_and_version(self.is_ahead));
+            let proxies = proxies.filter_map(|proxy| proxy.minor_and_version_to_check(self.is_ahead));
             let mut subjects: Vec<Subject> = members
                 .iter()
                 .map(|row| Subject::Node(row.name.clone()))
@@ -253,22 +265,23 @@ impl NodeSubset<'_> {
         own.collect()
     }
 
-    /// How many instances of the component are judged on these nodes. For a manager, that is `count_in_cluster`.
-    fn count_judged(&self, component: Component, count_in_cluster: usize) -> usize {
+    /// How many instances of the component were checked on these nodes. For a controller manager or scheduler, that is
+    /// `cluster_wide_manager_count`.
+    fn count_checked_instances(&self, component: Component, cluster_wide_manager_count: usize) -> usize {
         let judged = self.all.iter().filter(|row| row.is_judged());
         match component {
-            _ if component.is_manager() => count_in_cluster,
+            _ if component.is_manager() => cluster_wide_manager_count,
             Component::KubeProxy => {
                 let proxies = judged.flat_map(|row| &row.kube_proxy);
                 proxies
-                    .filter_map(|proxy| proxy.judged_minor_and_version(self.is_ahead))
+                    .filter_map(|proxy| proxy.minor_and_version_to_check(self.is_ahead))
                     .count()
             }
             _ => judged.filter(|row| row.kubelet.minor.is_some()).count(),
         }
     }
 
-    fn narrow_nodes(&self, nodes: &Nodes) -> Nodes {
+    fn nodes_limited_to_subset(&self, nodes: &Nodes) -> Nodes {
         let names = self.names_in_subset(&nodes.nodes);
         Nodes {
             versions: versions_reported_by(Component::Kubelet, self.named, &nodes.versions),
@@ -277,7 +290,7 @@ impl NodeSubset<'_> {
         }
     }
 
-    /// The given names that are among these nodes; both lists are sorted.
+    /// Those of the sorted `names` that are names of affected nodes in this subset, sorted.
     fn names_in_subset(&self, names: &[String]) -> Vec<String> {
         let here = self.named.iter().map(|row| &row.name);
         let mut here: Vec<String> = here
@@ -289,27 +302,34 @@ impl NodeSubset<'_> {
     }
 }
 
-/// The entries of the sorted `versions` that these nodes report for the component.
-fn versions_reported_by(component: Component, members: &[&NodeRow], versions: &[String]) -> Vec<String> {
+/// Those of the sorted `candidate_versions` that the component (kubelet or kube-proxy) runs on these nodes.
+fn versions_reported_by(
+    component: Component,
+    nodes: &[&NodeRow],
+    candidate_versions: &[String],
+) -> Vec<String> {
     let reported: BTreeSet<&str> = match component {
         Component::KubeProxy => {
-            let proxies = members.iter().flat_map(|row| &row.kube_proxy);
+            let proxies = nodes.iter().flat_map(|row| &row.kube_proxy);
             proxies
-                .filter_map(|proxy| Some(proxy.judged_minor_and_version(true)?.1))
+                .filter_map(|proxy| Some(proxy.minor_and_version_to_check(true)?.1))
                 .collect()
         }
-        _ => members
+        _ => nodes
             .iter()
             .filter_map(|row| row.kubelet.version.as_deref())
             .collect(),
     };
-    let own = reported
-        .into_iter()
-        .filter(|version| versions.binary_search_by(|it| it.as_str().cmp(version)).is_ok());
+    let own = reported.into_iter().filter(|version| {
+        candidate_versions
+            .binary_search_by(|it| it.as_str().cmp(version))
+            .is_ok()
+    });
     own.map(str::to_owned).collect()
 }
 
-/// Whether a group, whose subjects are sorted, contains the node.
+/// Whether a group of instances that break a limit has the kubelet or kube-proxy of this node. Its subjects must be
+/// sorted.
 fn group_contains_node(group: &Group, row: &NodeRow) -> bool {
     let place = group.subjects.binary_search_by(|subject| match subject {
         Subject::Node(name) => name.cmp(&row.name),

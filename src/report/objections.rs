@@ -8,13 +8,15 @@ use super::{Evidence, Verdict};
 use crate::platforms::{Offered, WayBack};
 use crate::risks::Risk;
 
-/// A fact that follows a good answer after ", but". It changes neither the verdict nor the exit code.
-pub(crate) enum Objection<'a> {
-    /// The first risk `control-plane/not-ready`.
+/// A caveat to a positive answer, such as a control plane that is down. The output shows it after ", but". It changes
+/// neither the verdict nor the exit code.
+pub(crate) enum Caveat<'a> {
+    /// A part of the control plane does not run; holds the first risk with the key `control-plane/not-ready`.
     ControlPlaneDown(&'a Risk),
-    /// The first risk `node/kube-proxy`.
+    /// A kube-proxy does not run; holds the first risk with the key `node/kube-proxy`.
     KubeProxyDown(&'a Risk),
-    /// NotReady nodes that no risk about the control plane or kube-proxy names, and that are not leaving.
+    /// NotReady nodes, except those that are being removed or stopped, and those that a risk about the control plane or
+    /// kube-proxy already names.
     NotReady(Vec<&'a String>),
     OutOfPolicyToday,
     /// Hosts that are still cordoned.
@@ -24,32 +26,34 @@ pub(crate) enum Objection<'a> {
 }
 
 impl Judgement {
-    /// The objections to the answer, the most important first. A control plane that does not run is an objection in any
-    /// case. The health of workers counts only once the upgrade is done, because nodes restart while it runs.
-    pub(crate) fn objections(&self) -> Vec<Objection<'_>> {
-        let out_today = (self.in_policy == Some(false)).then_some(Objection::OutOfPolicyToday);
-        if self.is_done() {
+    /// The caveats to show beside a positive answer such as READY or DONE, the most important first. A control plane that
+    /// does not run is always a caveat. Unhealthy workers count only once the upgrade is done, because nodes restart
+    /// during it.
+    pub(crate) fn caveats_to_answer(&self) -> Vec<Caveat<'_>> {
+        let out_today = (self.in_policy == Some(false)).then_some(Caveat::OutOfPolicyToday);
+        if self.is_version_change_complete() {
             let hosts = &self.cordoned_hosts;
-            let cordoned = (!hosts.is_empty()).then_some(Objection::Cordoned(hosts));
-            let objections_about_health = self.objections_about_health().into_iter();
+            let cordoned = (!hosts.is_empty()).then_some(Caveat::Cordoned(hosts));
+            let objections_about_health = self.caveats_about_health().into_iter();
             return objections_about_health.chain(out_today).chain(cordoned).collect();
         }
-        let mut objections = Vec::from_iter(self.control_plane_down().map(Objection::ControlPlaneDown));
-        if self.target.is_some() && self.verdict == Verdict::Ready && self.verified().is_none() {
+        let mut objections =
+            Vec::from_iter(self.first_control_plane_down_risk().map(Caveat::ControlPlaneDown));
+        if self.target.is_some() && self.verdict == Verdict::Ready && self.verify_answer().is_none() {
             objections.extend(out_today);
-            objections.extend(self.refused_rollback().map(Objection::NoRollback));
+            objections.extend(self.platform_statement_of_no_rollback().map(Caveat::NoRollback));
         }
         objections
     }
 
     /// The first risk that a part of the control plane does not run.
-    pub(crate) fn control_plane_down(&self) -> Option<&Risk> {
+    pub(crate) fn first_control_plane_down_risk(&self) -> Option<&Risk> {
         self.risks.iter().find(|risk| risk.is_control_plane_down())
     }
 
-    /// What the versions do not show: components that do not run, and NotReady nodes.
-    pub(crate) fn objections_about_health(&self) -> Vec<Objection<'_>> {
-        let control_plane = self.control_plane_down();
+    /// The caveats about health, which versions do not show: components that do not run, and NotReady nodes.
+    pub(crate) fn caveats_about_health(&self) -> Vec<Caveat<'_>> {
+        let control_plane = self.first_control_plane_down_risk();
         let kube_proxy = self.risks.iter().find(|risk| risk.is_kube_proxy_down());
         let named = control_plane.into_iter().chain(kube_proxy).flat_map(Risk::nodes);
         let named: BTreeSet<&String> = named.chain(&self.leaving).collect();
@@ -57,15 +61,15 @@ impl Judgement {
         let down = judged.filter(|row| row.ready == Some(false) && !named.contains(&row.name));
         let down: Vec<&String> = down.map(|row| &row.name).collect();
         let objections = [
-            control_plane.map(Objection::ControlPlaneDown),
-            kube_proxy.map(Objection::KubeProxyDown),
-            (!down.is_empty()).then_some(Objection::NotReady(down)),
+            control_plane.map(Caveat::ControlPlaneDown),
+            kube_proxy.map(Caveat::KubeProxyDown),
+            (!down.is_empty()).then_some(Caveat::NotReady(down)),
         ];
         objections.into_iter().flatten().collect()
     }
 
-    /// The terms of a platform that offers no rollback, if the question is about one.
-    pub(crate) fn refused_rollback(&self) -> Option<&WayBack> {
+    /// What the platform documents about rollbacks, if `--rollback` was given and the platform offers none.
+    pub(crate) fn platform_statement_of_no_rollback(&self) -> Option<&WayBack> {
         self.findings.iter().find_map(|finding| match finding.evidence {
             Evidence::PlatformOffer(offer) if offer.offered == Offered::No => Some(offer),
             _ => None,

@@ -8,24 +8,24 @@ use crate::inventory::gap::Gap;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Version;
 use crate::inventory::{Inventory, KubeProxy, Node};
-use crate::lists::grouped;
+use crate::lists::group_by_key_in_first_seen_order;
 use crate::policy::assessment::{AssessedNode, CellState};
 
-/// The rows for a report: worst first, then by pool (those without one last), then by name.
+/// The report's entry for each node: worst skew first, then by pool (nodes without one last), then by name.
 pub(super) fn sorted_node_rows(
     mut inventory: Inventory,
     assessed: &[AssessedNode],
     findings: &[FindingRow],
     gaps: &[Gap],
-    is_left: impl Fn(&str) -> bool,
+    node_has_remaining_work: impl Fn(&str) -> bool,
 ) -> Vec<NodeRow> {
     let weighing = findings.iter().filter(|it| it.severity > Severity::Info);
     let by_findings = weighing.flat_map(|it| &it.nodes).map(String::as_str);
     let by_gaps = gaps.iter().flat_map(|gap| gap.reason.nodes());
     let named: HashSet<&str> = by_findings.chain(by_gaps).collect();
     // Nodes are many and kinds of rows are few, so names are compared only within a kind.
-    let mut kinds = grouped(inventory.nodes.iter().enumerate().map(|(at, node)| {
-        let states: SmallVec<CellState, 8> = cell_states(&assessed[at]).collect();
+    let mut kinds = group_by_key_in_first_seen_order(inventory.nodes.iter().enumerate().map(|(at, node)| {
+        let states: SmallVec<CellState, 8> = skew_states_today_and_at_each_minor(&assessed[at]).collect();
         let kind = (
             states.iter().min().copied(),
             states,
@@ -34,7 +34,10 @@ pub(super) fn sorted_node_rows(
         );
         (
             kind,
-            (at, named.contains(node.name.as_str()) || is_left(&node.name)),
+            (
+                at,
+                named.contains(node.name.as_str()) || node_has_remaining_work(&node.name),
+            ),
         )
     }));
     kinds.sort_by(|(one, _), (other, _)| one.cmp(other));
@@ -42,7 +45,7 @@ pub(super) fn sorted_node_rows(
         nodes.sort_by_key(|&(at, _)| &inventory.nodes[at].name);
     }
     let order: Vec<(usize, bool)> = kinds.into_iter().flat_map(|(_, nodes)| nodes).collect();
-    let lacks_pods = inventory.may_have_unread(Resource::Pods);
+    let lacks_pods = inventory.may_lack_objects_of(Resource::Pods);
     let rows = order.into_iter().map(|(at, is_named)| {
         let node = std::mem::take(&mut inventory.nodes[at]);
         node_row(node, &assessed[at], is_named, lacks_pods)
@@ -50,16 +53,21 @@ pub(super) fn sorted_node_rows(
     rows.collect()
 }
 
-fn cell_states(row: &AssessedNode) -> impl Iterator<Item = CellState> {
+fn skew_states_today_and_at_each_minor(row: &AssessedNode) -> impl Iterator<Item = CellState> {
     std::iter::once(row.now.state).chain(row.hops.iter().map(|cell| cell.state))
 }
 
-fn node_row(node: Node, judgement: &AssessedNode, is_named_as_problem: bool, lacks_pods: bool) -> NodeRow {
+fn node_row(
+    node: Node,
+    assessed_skew: &AssessedNode,
+    has_finding_gap_or_remaining_work: bool,
+    is_pod_list_incomplete: bool,
+) -> NodeRow {
     let half_unread = node.kubelet.version.is_none()
         || node.proxies.iter().any(|proxy| proxy.version.is_none())
-        || lacks_pods && node.proxies.is_empty() && !node.fargate;
+        || is_pod_list_incomplete && node.proxies.is_empty() && !node.fargate;
     let (half_unread, bound) = (node.is_judged() && half_unread, node.is_bound());
-    let mut kube_proxy: Vec<ProxyRow> = node.proxies.into_iter().map(proxy_row).collect();
+    let mut kube_proxy: Vec<ProxyRow> = node.proxies.into_iter().map(kube_proxy_row).collect();
     kube_proxy.sort_by(|a, b| a.pod.cmp(&b.pod).then_with(|| a.version.cmp(&b.version)));
     let is_bad =
         |state: CellState| matches!(state, CellState::Behind | CellState::Newer | CellState::Unknown);
@@ -74,32 +82,33 @@ fn node_row(node: Node, judgement: &AssessedNode, is_named_as_problem: bool, lac
         excluded: node.excluded,
         bound,
         os: node.os,
-        lagging: judgement.lagging,
-        left_behind: judgement.left_behind,
+        lagging: assessed_skew.lagging,
+        left_behind: assessed_skew.left_behind,
         labels: node.labels,
         kubelet: ReadVersion {
             version: node.kubelet.raw,
             minor: node.kubelet.version.as_ref().map(Version::minor),
         },
         kube_proxy,
-        pair_distance: judgement.pair_distance,
-        good_until: judgement.good_until,
-        is_out_today: judgement.is_out_today,
-        is_problem: is_named_as_problem || cell_states(judgement).any(is_bad),
+        pair_distance: assessed_skew.pair_distance,
+        good_until: assessed_skew.good_until,
+        is_out_today: assessed_skew.is_out_today,
+        is_problem: has_finding_gap_or_remaining_work
+            || skew_states_today_and_at_each_minor(assessed_skew).any(is_bad),
         half_unread,
-        now: judgement.now.clone(),
-        hops: judgement.hops.clone(),
+        now: assessed_skew.now.clone(),
+        hops: assessed_skew.hops.clone(),
     }
 }
 
-pub(super) fn stray_proxy_row(kube_proxy: &KubeProxy) -> StrayProxy {
+pub(super) fn row_for_kube_proxy_without_known_node(kube_proxy: &KubeProxy) -> StrayProxy {
     StrayProxy {
-        proxy: proxy_row(kube_proxy.clone()),
+        proxy: kube_proxy_row(kube_proxy.clone()),
         node: kube_proxy.node.clone(),
     }
 }
 
-fn proxy_row(proxy: KubeProxy) -> ProxyRow {
+fn kube_proxy_row(proxy: KubeProxy) -> ProxyRow {
     ProxyRow {
         workload: proxy.workload(),
         pod: proxy.pod,

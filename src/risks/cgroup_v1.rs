@@ -2,14 +2,14 @@
 //! refuses the control plane step for it.
 
 use super::last_minor;
-use super::risk::{CgroupEvidence, Check, Context, Evidence, Found, Source};
+use super::risk::{CgroupEvidence, Evidence, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Node;
 use crate::inventory::labels::ACK_CGROUP;
-use crate::inventory::os_image::{Release, System};
+use crate::inventory::os_image::{OperatingSystem, OsOrKernelVersion};
 use crate::inventory::version::Minor;
 use crate::platforms;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node-image/cgroup-v1",
     what: "A step takes a kubelet to 1.35 or beyond on a node that uses cgroup v1 (by the label of ACK) or probably \
            does (by its operating system or kernel). On ACK the label already stops the control plane upgrade to 1.35, and \
@@ -56,34 +56,34 @@ const ACK: Source = Source {
 };
 
 /// The first release of each system that uses cgroup v2 by default.
-const V2_FROM: [(System, (u16, Option<u16>), Source); 6] = [
-    (System::AmazonLinux, (2022, None), AMAZON),
-    (System::Debian, (11, None), KUBERNETES),
-    (System::EnterpriseLinux, (9, None), KUBERNETES),
-    (System::Fedora, (31, None), KUBERNETES),
-    (System::Sles, (15, Some(6)), SUSE),
-    (System::Ubuntu, (21, Some(10)), KUBERNETES),
+const V2_FROM: [(OperatingSystem, (u16, Option<u16>), Source); 6] = [
+    (OperatingSystem::AmazonLinux, (2022, None), AMAZON),
+    (OperatingSystem::Debian, (11, None), KUBERNETES),
+    (OperatingSystem::EnterpriseLinux, (9, None), KUBERNETES),
+    (OperatingSystem::Fedora, (31, None), KUBERNETES),
+    (OperatingSystem::Sles, (15, Some(6)), SUSE),
+    (OperatingSystem::Ubuntu, (21, Some(10)), KUBERNETES),
 ];
 
 /// The oldest kernel on which runc supports cgroup v2.
-const V2_KERNEL: Release = Release::new(4, 15);
+const V2_KERNEL: OsOrKernelVersion = OsOrKernelVersion::new(4, 15);
 
-fn find_cgroup_v1_nodes(context: &Context<'_>, found: &mut Found) {
-    if platforms::picks_image(context.inventory) {
+fn find_cgroup_v1_nodes(context: &RiskContext<'_>, found: &mut RiskCollector) {
+    if platforms::platform_chooses_node_image(context.inventory) {
         return;
     }
-    let platforms = context.platforms();
+    let platforms = context.hosting_and_upgrading_platforms();
     for node in context.non_virtual_nodes() {
         // A node whose image ends is replaced anyway, which the risk `node-image/last-minor` reports.
         if let Some((sign, source)) = cgroup_v1_evidence(node)
             && !node.fargate
-            && last_minor::image_end_of(platforms, node).is_none()
-            && let Some(steps) = steps_stopped_by_node(context, node, sign)
+            && last_minor::end_of_support_for_node_image(platforms, node).is_none()
+            && let Some(steps) = steps_blocked_by_cgroup_v1_node(context, node, sign)
         {
             let refusal = context.platform.refuses_cgroup_v1;
             let installer = refusal.map(|it| it.text);
             for source in refusal.map(|it| it.source).into_iter().chain([source]) {
-                found.add(
+                found.add_risk(
                     Evidence::CgroupV1 { sign, installer },
                     source,
                     Some(node),
@@ -94,23 +94,28 @@ fn find_cgroup_v1_nodes(context: &Context<'_>, found: &mut Found) {
     }
 }
 
-/// The steps that the node would stop. ACK reads its label before the control plane goes to 1.35, and refuses that.
-fn steps_stopped_by_node(context: &Context<'_>, node: &Node, sign: CgroupEvidence) -> Option<Vec<usize>> {
+/// The numbers of the steps that would fail because this node uses cgroup v1. Alibaba Cloud ACK reads the node's cgroup
+/// label before the control plane goes to 1.35, and refuses that upgrade.
+fn steps_blocked_by_cgroup_v1_node(
+    context: &RiskContext<'_>,
+    node: &Node,
+    sign: CgroupEvidence,
+) -> Option<Vec<usize>> {
     let hop = context
-        .control_plane_step_to(LAST_WITH_CGROUP_V1.next())
+        .steps_taking_control_plane_to(LAST_WITH_CGROUP_V1.next())
         .filter(|_| sign == CgroupEvidence::Label);
-    hop.or_else(|| steps_refused_by_kubeadm(context, node))
+    hop.or_else(|| steps_kubeadm_refuses_for_cgroup_v1(context, node))
         .or_else(|| context.steps_taking_kubelet_above(node, LAST_WITH_CGROUP_V1))
 }
 
 /// The first step that kubeadm refuses because this control-plane host has cgroup v1. kubeadm judges such a host as if
 /// its kubelet were one minor newer. A host that is beyond 1.34 today has passed that check before.
-fn steps_refused_by_kubeadm(context: &Context<'_>, node: &Node) -> Option<Vec<usize>> {
+fn steps_kubeadm_refuses_for_cgroup_v1(context: &RiskContext<'_>, node: &Node) -> Option<Vec<usize>> {
     context.platform.refuses_cgroup_v1?;
     let today = node
         .kubelet_minor()
         .filter(|own| *own <= LAST_WITH_CGROUP_V1 && node.has_apiserver)?;
-    let mut moves = context.steps_moving_kubelet(node);
+    let mut moves = context.steps_changing_kubelet_version(node);
     let from = if today == LAST_WITH_CGROUP_V1 {
         0
     } else {
@@ -127,7 +132,7 @@ fn steps_refused_by_kubeadm(context: &Context<'_>, node: &Node) -> Option<Vec<us
         .min();
     first.or_else(|| {
         context
-            .control_plane_step_to(LAST_WITH_CGROUP_V1.next())
+            .steps_taking_control_plane_to(LAST_WITH_CGROUP_V1.next())
             .filter(|_| today == LAST_WITH_CGROUP_V1)
     })
 }
@@ -140,7 +145,8 @@ fn cgroup_v1_evidence(node: &Node) -> Option<(CgroupEvidence, Source)> {
     }
     let by_system = node.machine.image.and_then(|image| {
         let &(_, (major, minor), source) = V2_FROM.iter().find(|(system, ..)| *system == image.system)?;
-        (image.release < Release { major, minor }).then_some((CgroupEvidence::System(image), source))
+        (image.release < OsOrKernelVersion { major, minor })
+            .then_some((CgroupEvidence::System(image), source))
     });
     let is_linux = node.os.as_deref().is_none_or(|os| os == "linux");
     let kernel = node

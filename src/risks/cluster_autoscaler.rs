@@ -1,11 +1,11 @@
 //! `add-on/cluster-autoscaler`: the minor of cluster-autoscaler is too far from that of the control plane.
 
-use super::risk::{Check, Context, Evidence, Found, Mismatch, Source};
+use super::risk::{AutoscalerMismatch, Evidence, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
 use crate::platforms::kops;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "add-on/cluster-autoscaler",
     what: "cluster-autoscaler in kube-system is newer than the oldest kube-apiserver, or two or more minor versions \
            behind today's control plane or the target. kOps chooses a newer one itself, so there only 1.35 or newer under a \
@@ -23,10 +23,11 @@ const SOURCE: Source = Source {
     date: "2026-08-22",
 };
 
-/// The last cluster-autoscaler that kOps gives an older cluster: <https://github.com/kubernetes/kops/pull/19008>
+/// On a cluster older than 1.34, kOps installs no cluster-autoscaler newer than 1.34:
+/// <https://github.com/kubernetes/kops/pull/19008>
 const LAST_FOR_OLDER: Minor = Minor::new(34);
 
-fn find_cluster_autoscaler_risks(context: &Context<'_>, found: &mut Found) {
+fn find_cluster_autoscaler_risks(context: &RiskContext<'_>, found: &mut RiskCollector) {
     let today = Apiservers::of(context.inventory);
     let is_too_new = |minor: Minor, server: Minor| {
         if context.platform.name == kops::SPEC.name {
@@ -38,15 +39,15 @@ fn find_cluster_autoscaler_risks(context: &Context<'_>, found: &mut Found) {
     for &minor in &context.inventory.details.autoscalers {
         let last = minor.next();
         let mismatch = match (today, context.target) {
-            (Some(today), _) if is_too_new(minor, today.lo) => Mismatch::Newer(today.lo),
-            (Some(today), _) if today.hi > last => Mismatch::Behind(today.hi),
-            (_, Some(target)) if target > last => Mismatch::BehindTarget(target),
+            (Some(today), _) if is_too_new(minor, today.lo) => AutoscalerMismatch::Newer(today.lo),
+            (Some(today), _) if today.hi > last => AutoscalerMismatch::Behind(today.hi),
+            (_, Some(target)) if target > last => AutoscalerMismatch::BehindTarget(target),
             _ => continue,
         };
         let first = context
             .steps_taking_control_plane_above(last)
             .and_then(|steps| steps.first().copied());
-        let first = first.filter(|_| !matches!(mismatch, Mismatch::Newer(_)));
-        found.add(Evidence::Autoscaler { minor, mismatch }, SOURCE, None, first);
+        let first = first.filter(|_| !matches!(mismatch, AutoscalerMismatch::Newer(_)));
+        found.add_risk(Evidence::Autoscaler { minor, mismatch }, SOURCE, None, first);
     }
 }

@@ -1,10 +1,10 @@
 //! `control-plane/not-ready`: a control plane node is NotReady, or a component or a member of etcd does not run.
 
-use super::risk::{Check, Context, Evidence, Found, Source};
+use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Node;
-use crate::inventory::runs::Down;
+use crate::inventory::runs::DownReason;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "control-plane/not-ready",
     what: "A control plane or etcd node is NotReady, or the container of a control plane component or of etcd is not \
            running and ready. On kubeadm and Talos also: a control plane node has no pod of a component, although another \
@@ -30,14 +30,15 @@ const CONTROLLERS: Source = Source {
     date: "2026-12-28",
 };
 
-fn find_not_ready_control_plane(context: &Context<'_>, found: &mut Found) {
+fn find_not_ready_control_plane(context: &RiskContext<'_>, found: &mut RiskCollector) {
     let (inventory, runs) = (context.inventory, &context.runs);
-    let is_dead_server = |node: &Node| node.is_server() && Down::of(node).is_some();
+    let is_dead_server =
+        |node: &Node| node.is_control_plane_or_etcd_host() && DownReason::of_not_ready_node(node).is_some();
     let controllers = context.inventory.extras.controllers.iter();
-    for controller in controllers.filter(|it| runs.is_controller_down(it, context.exclude)) {
+    for controller in controllers.filter(|it| runs.is_k0s_controller_down(it, context.exclude)) {
         let mut nodes = inventory.nodes.iter();
-        if !nodes.any(|node| controller.is_on(&node.name) && is_dead_server(node)) {
-            found.add_host(
+        if !nodes.any(|node| controller.runs_on_host(&node.name) && is_dead_server(node)) {
+            found.add_risk_for_host(
                 Evidence::ControllerDown,
                 CONTROLLERS,
                 &controller.name,
@@ -46,7 +47,7 @@ fn find_not_ready_control_plane(context: &Context<'_>, found: &mut Found) {
         }
     }
     let mut add = |evidence, source, node| {
-        found.add(
+        found.add_risk(
             evidence,
             source,
             node,
@@ -57,7 +58,7 @@ fn find_not_ready_control_plane(context: &Context<'_>, found: &mut Found) {
     for node in inventory.nodes.iter().filter(|node| is_dead_server(node)) {
         add(Evidence::ControlPlaneNodeNotReady, SOURCE, Some(node));
     }
-    for (node, missing) in runs.hosts_with_missing_pods() {
+    for (node, missing) in runs.hosts_with_missing_static_pods() {
         add(Evidence::Missing(missing.clone()), missing.source, Some(node));
     }
     let components = inventory.instances.iter();
@@ -69,7 +70,7 @@ fn find_not_ready_control_plane(context: &Context<'_>, found: &mut Found) {
     for (name, node, down) in components.chain(members) {
         let node = node.as_deref().and_then(|name| inventory.node(name));
         let container = match down {
-            Down::Container(container) => Some(container),
+            DownReason::Container(container) => Some(container),
             _ if node.is_some_and(is_dead_server) => continue,
             _ => None,
         };

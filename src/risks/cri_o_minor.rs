@@ -1,9 +1,9 @@
 //! `node-runtime/cri-o-minor`: CRI-O runs another minor than the kubelet of its node.
 
-use super::risk::{Check, Context, Evidence, Found, Source};
+use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::platforms;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node-runtime/cri-o-minor",
     what: "CRI-O runs another minor version than the kubelet of its node. Not reported where the platform chooses the \
            node's image, as OpenShift and OKD do, or in a node pool of OKE: CRI-O is then a part of that image.",
@@ -14,8 +14,8 @@ pub(super) static CHECK: Check = Check {
     find: find_cri_o_minor_mismatches,
 };
 
-/// The remedy for a CRI-O of another minor. A block of commands can stop after it has upgraded CRI-O and before the
-/// kubelet, and CRI-O must not be downgraded then.
+/// The remedy for a CRI-O whose minor differs from the kubelet's. It allows for a node upgrade that stopped after CRI-O
+/// and before the kubelet, because CRI-O must not be downgraded then.
 pub(crate) const REMEDY: &str = "A node needs the CRI-O of its kubelet's minor version, or of the one that its next step \
     installs. If it already has the CRI-O for its next step, go on with that step. Otherwise change CRI-O on one drained \
     node at a time, because that restarts all pods of the node, also those of a control plane.";
@@ -25,8 +25,8 @@ const SOURCE: Source = Source {
     date: "2026-12-26",
 };
 
-fn find_cri_o_minor_mismatches(context: &Context<'_>, found: &mut Found) {
-    if platforms::picks_image(context.inventory) {
+fn find_cri_o_minor_mismatches(context: &RiskContext<'_>, found: &mut RiskCollector) {
+    if platforms::platform_chooses_node_image(context.inventory) {
         return;
     }
     for node in context
@@ -40,8 +40,11 @@ fn find_cri_o_minor_mismatches(context: &Context<'_>, found: &mut Found) {
                 .filter(|minor| Some(*minor) == node.machine.kubelet)
             && runtime != kubelet
         {
-            let first = context.steps_moving_kubelet(node).next().map(|step| step.number);
-            found.add(Evidence::CriO { runtime, kubelet }, SOURCE, Some(node), first);
+            let first = context
+                .steps_changing_kubelet_version(node)
+                .next()
+                .map(|step| step.number);
+            found.add_risk(Evidence::CriO { runtime, kubelet }, SOURCE, Some(node), first);
         }
     }
 }

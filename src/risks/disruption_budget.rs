@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::risk::{Check, Context, Evidence, Found, Source};
+use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Node;
 use crate::inventory::extras::{Budget, BudgetOperator};
 use crate::platforms;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "drain/disruption-budget",
     what: "A pod on a node that the plan drains has a PodDisruptionBudget (PDB) that allows no disruption, or has two \
            PDBs. Checked with --check-drains and for -o runbook, on a live cluster or in a file from save --check-drains.",
@@ -54,7 +54,7 @@ const CLOUD_NATIVE_PG: Source = Source {
     date: "2026-12-26",
 };
 
-/// A drain that a budget blocks.
+/// A node drain that a PodDisruptionBudget blocks.
 struct Drain<'a> {
     node: &'a Node,
     /// The number of the step that drains the node.
@@ -63,7 +63,7 @@ struct Drain<'a> {
 
 type Drains<'a> = Vec<Drain<'a>>;
 
-fn find_budgets_blocking_drains(context: &Context<'_>, found: &mut Found) {
+fn find_budgets_blocking_drains(context: &RiskContext<'_>, found: &mut RiskCollector) {
     let held = context.platform.blocked_drain_hint.map(|it| it.text);
     // The platform's handling of a blocked drain applies only to nodes that it drains: not to Karpenter's, or to
     // self-managed ones.
@@ -76,7 +76,7 @@ fn find_budgets_blocking_drains(context: &Context<'_>, found: &mut Found) {
     for budget in context.inventory.extras.budgets.iter().flatten() {
         let drains = drains_blocked_by(context, budget);
         let (namespace, name) = (budget.namespace.clone(), budget.name.clone());
-        match budget.operator() {
+        match budget.operator_that_unblocks_eviction() {
             _ if drains.is_empty() => {}
             Some(operator) => {
                 let (budgets, all) = of_operators.entry(operator).or_default();
@@ -120,8 +120,8 @@ fn find_budgets_blocking_drains(context: &Context<'_>, found: &mut Found) {
     }
 }
 
-fn add_risk_for_drains(found: &mut Found, evidence: Evidence, source: Source, drains: &Drains<'_>) {
-    found.add_all(
+fn add_risk_for_drains(found: &mut RiskCollector, evidence: Evidence, source: Source, drains: &Drains<'_>) {
+    found.add_risk_for_nodes(
         evidence,
         source,
         drains.iter().map(|it| it.node),
@@ -129,7 +129,7 @@ fn add_risk_for_drains(found: &mut Found, evidence: Evidence, source: Source, dr
     );
 }
 
-fn drains_blocked_by<'a>(context: &Context<'a>, budget: &Budget) -> Drains<'a> {
+fn drains_blocked_by<'a>(context: &RiskContext<'a>, budget: &Budget) -> Drains<'a> {
     let nodes = budget
         .nodes
         .iter()

@@ -1,11 +1,11 @@
 //! `control-plane/etcd-image-volume`: kOps mounts etcd in a way that the containerd of a host's image may not support.
 
-use super::risk::{Check, Context, Evidence, Found, Source};
-use crate::inventory::os_image::{Release, System};
+use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
+use crate::inventory::os_image::{OperatingSystem, OsOrKernelVersion};
 use crate::inventory::version::Minor;
 use crate::platforms::kops;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "control-plane/etcd-image-volume",
     what: "On kOps, a step takes the control plane to 1.32 or newer, or to a patch of it, and one of its nodes runs \
            Flatcar or Container-Optimized OS with a containerd older than 2.1.",
@@ -19,9 +19,9 @@ pub(super) static CHECK: Check = Check {
     find: find_etcd_image_volume_risks,
 };
 
-/// The last minor for which no kOps uses an image volume.
+/// The last Kubernetes minor for which no release of kOps mounts etcd as an image volume.
 const LAST_WITHOUT_IMAGE_VOLUME: Minor = Minor::new(31);
-const MIN_CONTAINERD: Release = Release::new(2, 1);
+const MIN_CONTAINERD: OsOrKernelVersion = OsOrKernelVersion::new(2, 1);
 
 const SOURCES: [Source; 3] = [
     Source {
@@ -38,7 +38,7 @@ const SOURCES: [Source; 3] = [
     },
 ];
 
-fn find_etcd_image_volume_risks(context: &Context<'_>, found: &mut Found) {
+fn find_etcd_image_volume_risks(context: &RiskContext<'_>, found: &mut RiskCollector) {
     if context.platform.name != kops::SPEC.name {
         return;
     }
@@ -67,17 +67,17 @@ fn find_etcd_image_volume_risks(context: &Context<'_>, found: &mut Found) {
         let has_own = node
             .machine
             .image
-            .is_some_and(|it| matches!(it.system, System::Flatcar | System::Cos));
+            .is_some_and(|it| matches!(it.system, OperatingSystem::Flatcar | OperatingSystem::Cos));
         let version = node
             .runtime
             .as_deref()
             .and_then(|it| it.strip_prefix("containerd://"));
         if let Some(containerd) = version
-            .and_then(Release::parse)
+            .and_then(OsOrKernelVersion::parse)
             .filter(|it| has_own && *it < MIN_CONTAINERD)
         {
             for source in SOURCES {
-                found.add(
+                found.add_risk(
                     Evidence::EtcdImageVolume { containerd, kops },
                     source,
                     Some(node),

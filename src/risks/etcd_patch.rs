@@ -3,14 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use super::risk::{Check, Context, Evidence, Found};
+use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext};
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{InstanceSource, Node};
 use crate::platforms::{self, EmbeddedEtcd};
-use crate::policy::goal::Running;
+use crate::policy::goal::RunningVersion;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "control-plane/etcd-patch",
     what: "A step of RKE2 or k3s brings the next minor version of etcd, and a server with the role etcd does not run the \
            release that must come first. etcd 3.6 comes with 1.34 and with late patches of 1.33 (reported from \
@@ -30,12 +30,12 @@ pub(super) static CHECK: Check = Check {
         sources.into_iter().collect()
     },
     find: |context, found| {
-        find_on_kubeadm(context, found);
-        find_in_embedded_etcd(context, found);
+        find_missing_etcd_patch_on_kubeadm(context, found);
+        find_missing_patch_of_embedded_etcd(context, found);
     },
 };
 
-fn find_on_kubeadm(context: &Context<'_>, found: &mut Found) {
+fn find_missing_etcd_patch_on_kubeadm(context: &RiskContext<'_>, found: &mut RiskCollector) {
     let members = context.inventory.details.static_pods.etcd.iter();
     let members: Vec<_> = members
         .filter_map(|it| Some((&it.node, it.version.as_ref()?)))
@@ -48,7 +48,7 @@ fn find_on_kubeadm(context: &Context<'_>, found: &mut Found) {
     for (step, (upgrade, patch)) in needed {
         let lacking: Vec<_> = members
             .iter()
-            .filter(|(_, own)| upgrade.is_lacked_by(own))
+            .filter(|(_, own)| upgrade.needs_newer_patch_than(own))
             .collect();
         for &&(host, version) in &lacking {
             let evidence = Evidence::KubeadmEtcd {
@@ -57,7 +57,7 @@ fn find_on_kubeadm(context: &Context<'_>, found: &mut Found) {
                 patch,
             };
             let node = host.as_deref().and_then(|name| context.inventory.node(name));
-            found.add(evidence, upgrade.source, node, [step.number]);
+            found.add_risk(evidence, upgrade.source, node, [step.number]);
         }
         // The tag for a later minor of etcd would make these members skip their patch.
         if !lacking.is_empty() {
@@ -66,9 +66,9 @@ fn find_on_kubeadm(context: &Context<'_>, found: &mut Found) {
     }
 }
 
-fn find_in_embedded_etcd(context: &Context<'_>, found: &mut Found) {
+fn find_missing_patch_of_embedded_etcd(context: &RiskContext<'_>, found: &mut RiskCollector) {
     let Some(distribution) = context
-        .platforms()
+        .hosting_and_upgrading_platforms()
         .into_iter()
         .find(|it| !it.embedded_etcd.is_empty())
     else {
@@ -76,10 +76,12 @@ fn find_in_embedded_etcd(context: &Context<'_>, found: &mut Found) {
     };
     let chosen_by = context.platform.picks_release.then_some(context.platform.title);
     for etcd in distribution.embedded_etcd {
-        let (Some(steps), Some(&needed)) = (steps_bringing_new_etcd(context, etcd), etcd.first.last()) else {
+        let (Some(steps), Some(&needed)) = (steps_upgrading_etcd_minor(context, etcd), etcd.first.last())
+        else {
             continue;
         };
-        let has_newer_server = server_releases(context).any(|it| it.is_above(parse_release(needed)));
+        let has_newer_server =
+            releases_of_control_plane_and_etcd_hosts(context).any(|it| it.is_above(parse_release(needed)));
         let evidence = |version: &Version| Evidence::EtcdPatch {
             etcd,
             release: version.to_string(),
@@ -88,38 +90,40 @@ fn find_in_embedded_etcd(context: &Context<'_>, found: &mut Found) {
             has_newer_server,
         };
         if distribution.has_control_nodes {
-            for (host, version) in running_k0s_controllers(context) {
-                if lacks_etcd_fix(etcd, Release::of(version)) {
-                    found.add_host(evidence(version), etcd.source, host, steps.iter().copied());
+            for (host, version) in hosts_and_versions_of_k0s_controllers(context) {
+                if lacks_prerequisite_etcd_patch(etcd, Release::of(version)) {
+                    found.add_risk_for_host(evidence(version), etcd.source, host, steps.iter().copied());
                 }
             }
         }
         for node in nodes_with_etcd_role(context) {
-            let is_such = |own: Release| own.has_build() && lacks_etcd_fix(etcd, own);
+            let is_such = |own: Release| own.has_vendor_build() && lacks_prerequisite_etcd_patch(etcd, own);
             if let Some(version) = node
                 .kubelet
                 .version
                 .as_ref()
                 .filter(|it| is_such(Release::of(it)))
             {
-                found.add(evidence(version), etcd.source, Some(node), steps.iter().copied());
+                found.add_risk(evidence(version), etcd.source, Some(node), steps.iter().copied());
             }
         }
     }
 }
 
-/// The releases of all servers, also of those that are stopped or have only etcd.
-fn server_releases(context: &Context<'_>) -> impl Iterator<Item = Release> {
+/// The Kubernetes releases of all control plane and etcd hosts, including those that are stopped or run only etcd.
+fn releases_of_control_plane_and_etcd_hosts(context: &RiskContext<'_>) -> impl Iterator<Item = Release> {
     let nodes = context.inventory.nodes.iter();
-    let hosts = nodes.filter(|node| node.is_server());
-    let running = Running::apiservers(context.inventory).chain(hosts.filter_map(Running::kubelet));
+    let hosts = nodes.filter(|node| node.is_control_plane_or_etcd_host());
+    let running = RunningVersion::of_each_apiserver(context.inventory)
+        .chain(hosts.filter_map(RunningVersion::of_kubelet));
     let controllers = context.inventory.extras.controllers.iter();
     let controllers = controllers.filter_map(|it| Some(Release::of(&it.parsed_version()?)));
     running.map(|it| it.release).chain(controllers)
 }
 
-/// The running controllers of k0s, if it has several. A single one often has no etcd.
-fn running_k0s_controllers<'a>(context: &Context<'a>) -> Vec<(&'a str, &'a Version)> {
+/// The host and the version of each running k0s controller. Empty unless there are several, because a single one often
+/// has no etcd.
+fn hosts_and_versions_of_k0s_controllers<'a>(context: &RiskContext<'a>) -> Vec<(&'a str, &'a Version)> {
     let instances = context
         .inventory
         .instances
@@ -139,8 +143,9 @@ fn parse_release(name: &str) -> Release {
     Release::of(&name.parse().expect("the file of a platform names a release"))
 }
 
-/// The steps that may bring the new etcd, if the upgrade does.
-fn steps_bringing_new_etcd(context: &Context<'_>, etcd: &EmbeddedEtcd) -> Option<Vec<usize>> {
+/// The numbers of the steps that may upgrade the embedded etcd to its next minor; `None` if the upgrade does not change
+/// that minor.
+fn steps_upgrading_etcd_minor(context: &RiskContext<'_>, etcd: &EmbeddedEtcd) -> Option<Vec<usize>> {
     let joined = |one: Option<Vec<usize>>, other: Option<Vec<usize>>| {
         one.into_iter()
             .chain(other)
@@ -148,22 +153,24 @@ fn steps_bringing_new_etcd(context: &Context<'_>, etcd: &EmbeddedEtcd) -> Option
     };
     let next = Minor::new(etcd.upgrade.from);
     let certain = joined(
-        context.control_plane_step_to(next),
-        steps_taking_etcd_hosts_to(context, next),
+        context.steps_taking_control_plane_to(next),
+        steps_upgrading_etcd_only_hosts_to(context, next),
     );
     let Some(backported) = etcd.backported.map(parse_release) else {
         return certain;
     };
     // The step to the preceding minor must already choose the right patch. An etcd host that is upgraded later gets the
     // patch of the servers.
-    let is_installed = Running::apiservers(context.inventory).any(|it| !it.release.is_below(backported));
-    let following = steps_taking_etcd_hosts_to(context, backported.minor).filter(|_| is_installed);
-    let earlier = joined(context.control_plane_step_to(backported.minor), following);
+    let is_installed =
+        RunningVersion::of_each_apiserver(context.inventory).any(|it| !it.release.is_below(backported));
+    let following = steps_upgrading_etcd_only_hosts_to(context, backported.minor).filter(|_| is_installed);
+    let earlier = joined(context.steps_taking_control_plane_to(backported.minor), following);
     let typed = context.patch.filter(|it| it.minor == backported.minor);
     match (certain, typed) {
         (certain @ Some(_), _) => joined(earlier, certain),
         (None, Some(typed)) => (!typed.is_below(backported)).then(|| {
-            let moves = nodes_with_etcd_role(context).flat_map(|node| context.steps_moving_kubelet(node));
+            let moves =
+                nodes_with_etcd_role(context).flat_map(|node| context.steps_changing_kubelet_version(node));
             earlier.unwrap_or_else(|| {
                 context
                     .control_plane_upgrades()
@@ -177,19 +184,21 @@ fn steps_bringing_new_etcd(context: &Context<'_>, etcd: &EmbeddedEtcd) -> Option
     }
 }
 
-fn nodes_with_etcd_role<'a>(context: &Context<'a>) -> impl Iterator<Item = &'a Node> {
+fn nodes_with_etcd_role<'a>(context: &RiskContext<'a>) -> impl Iterator<Item = &'a Node> {
     context.non_virtual_nodes().filter(|node| node.has_etcd_role())
 }
 
-/// The steps that take a server with only etcd to this minor or beyond. They come after those of the kube-apiservers.
-fn steps_taking_etcd_hosts_to(context: &Context<'_>, minor: Minor) -> Option<Vec<usize>> {
+/// The numbers of the steps that upgrade a host with etcd and no kube-apiserver to this minor or beyond. They come after
+/// the steps of the kube-apiservers.
+fn steps_upgrading_etcd_only_hosts_to(context: &RiskContext<'_>, minor: Minor) -> Option<Vec<usize>> {
     let apart = nodes_with_etcd_role(context).filter(|node| !node.has_apiserver);
     let steps = apart.filter_map(|node| context.steps_taking_kubelet_above(node, minor.older_by(1)));
     steps.reduce(|one, other| [one, other].concat())
 }
 
-/// Whether the release `running` is older than the one with the etcd patch that must run first.
-fn lacks_etcd_fix(etcd: &EmbeddedEtcd, running: Release) -> bool {
+/// Whether the Kubernetes release `running` is older than the first one with the etcd patch that must run before etcd's
+/// next minor.
+fn lacks_prerequisite_etcd_patch(etcd: &EmbeddedEtcd, running: Release) -> bool {
     // From an older minor, the latest patch of the next one has the fix, unless it has the new etcd already.
     let is_on_the_way =
         |it: &Release| it.minor == running.minor || it.minor > running.minor && etcd.backported.is_some();

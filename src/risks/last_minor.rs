@@ -3,17 +3,17 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-use super::risk::{Check, Context, Evidence, Found};
+use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext};
 use crate::inventory::Node;
 use crate::inventory::apiservers::Apiservers;
-use crate::inventory::os_image::{Release, System};
+use crate::inventory::os_image::{OperatingSystem, OsOrKernelVersion};
 use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
 use crate::plan::steps::StepKind;
 use crate::platforms::talos::SUPPORT;
-use crate::platforms::{self, Image, ImageEnd, Spec, karpenter, kops};
+use crate::platforms::{self, ImageEndOfSupport, ImageMarker, PlatformSpec, karpenter, kops};
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node-image/last-minor",
     what: "A step takes a node beyond the last minor version of its image: Amazon Linux 2 on EKS (1.32); on AKS Windows \
            Server 2019 (1.32) and 2022 (1.36), and the OS SKUs Ubuntu2204 and AzureLinux3 (1.36) and Ubuntu2404 \
@@ -38,40 +38,40 @@ pub(super) static CHECK: Check = Check {
             .chain(hints.flatten().map(|it| it.source));
         sources.chain([kops::NOTES_OF_1_36, SUPPORT.source]).collect()
     },
-    find: find_nodes_at_last_supported_minor,
+    find: find_node_images_losing_support,
 };
 
-fn find_nodes_at_last_supported_minor(context: &Context<'_>, found: &mut Found) {
+fn find_node_images_losing_support(context: &RiskContext<'_>, found: &mut RiskCollector) {
     // Workers with Talos may have joined a control plane that Talos does not upgrade.
     let mut control_plane = context.non_virtual_nodes().filter(|node| node.has_apiserver);
     let talos_upgrades =
         context.runs_on_platform(Platform::Talos) || control_plane.any(|it| talos_minor(it).is_some());
-    let platforms = context.platforms();
+    let platforms = context.hosting_and_upgrading_platforms();
     // Only a node that the plan lists changes the command for its pool, and so for the other nodes that this command
     // upgrades too.
     let listed = LazyCell::new(|| {
         let mut listed = BTreeSet::new();
         for step in context.steps.iter().filter(|step| step.moves_kubelets()) {
             for node in step.nodes.iter().filter_map(|name| context.inventory.node(name)) {
-                let end = image_end_of(platforms, node);
+                let end = end_of_support_for_node_image(platforms, node);
                 listed.extend(end.map(|end| (step.number, node.pool.as_deref(), end.image)));
             }
         }
         listed
     });
-    let is_listed_in = |steps: &[usize], node: &Node, end: &ImageEnd| {
+    let is_listed_in = |steps: &[usize], node: &Node, end: &ImageEndOfSupport| {
         steps
             .iter()
             .any(|&step| listed.contains(&(step, node.pool.as_deref(), end.image)))
     };
     for node in context.non_virtual_nodes() {
-        let (evidence, source, steps) = if let Some(end) = image_end_of(platforms, node) {
+        let (evidence, source, steps) = if let Some(end) = end_of_support_for_node_image(platforms, node) {
             let (image, last) = (end.image, Minor::new(end.last));
-            let is_karpenters = karpenter::made_node(node);
+            let is_karpenters = karpenter::is_karpenter_node(node);
             if let Some(hint) = end.stops_karpenter.filter(|_| is_karpenters)
-                && let Some(steps) = context.control_plane_step_to(last.next())
+                && let Some(steps) = context.steps_taking_control_plane_to(last.next())
             {
-                found.add(
+                found.add_risk(
                     Evidence::KarpenterStops {
                         image,
                         last,
@@ -87,7 +87,7 @@ fn find_nodes_at_last_supported_minor(context: &Context<'_>, found: &mut Found) 
             let moves = context.steps_taking_kubelet_above(node, last);
             let hop = end
                 .stops_control_plane
-                .and_then(|_| context.control_plane_step_to(last.next()));
+                .and_then(|_| context.steps_taking_control_plane_to(last.next()));
             let refusal = hop.as_ref().and(end.stops_control_plane);
             // A node class gets another image in place, so there is no old pool and no new one.
             let is_in_pool = for_karpenter.is_none();
@@ -97,7 +97,7 @@ fn find_nodes_at_last_supported_minor(context: &Context<'_>, found: &mut Found) 
                 instead: for_karpenter.map_or(end.instead, |it| it.text),
                 refusal: refusal.filter(|_| is_in_pool).map(|it| it.text),
                 needs_new_pool: is_in_pool
-                    && matches!(end.shown_by, Image::System(..))
+                    && matches!(end.shown_by, ImageMarker::System(..))
                     && moves
                         .as_ref()
                         .is_some_and(|steps| steps.is_empty() || is_listed_in(steps, node, end)),
@@ -109,7 +109,7 @@ fn find_nodes_at_last_supported_minor(context: &Context<'_>, found: &mut Found) 
                 .steps_taking_control_plane_above(last)
                 .filter(|_| talos_upgrades);
             let evidence = Evidence::TalosEnds {
-                talos: Release::new(1, minor),
+                talos: OsOrKernelVersion::new(1, minor),
                 last,
                 is_guess: !SUPPORT.known.contains(&minor),
             };
@@ -118,21 +118,24 @@ fn find_nodes_at_last_supported_minor(context: &Context<'_>, found: &mut Found) 
                 SUPPORT.source,
                 [context.steps_taking_kubelet_above(node, last), hops],
             )
-        } else if let Some(system) = kops::dropped_system(node).filter(|_| *context.platform == kops::SPEC) {
-            let steps = steps_with_new_kops(context, node);
+        } else if let Some(system) =
+            kops::name_of_os_that_kops_drops(node).filter(|_| *context.platform == kops::SPEC)
+        {
+            let steps = steps_needing_kops_that_drops_node_os(context, node);
             (Evidence::KopsDrops { system }, kops::NOTES_OF_1_36, [steps, None])
         } else {
             continue;
         };
         for steps in steps.into_iter().flatten() {
-            found.add(evidence.clone(), source, Some(node), steps);
+            found.add_risk(evidence.clone(), source, Some(node), steps);
         }
     }
 }
 
-/// Whether the upgrade needs a kOps that has dropped the node's system, and in which steps: those of the control plane
-/// and those of the node. kOps gives a node the control plane's version, whatever the step asks for.
-fn steps_with_new_kops(context: &Context<'_>, node: &Node) -> Option<Vec<usize>> {
+/// The numbers of the steps, for the control plane or for this node, that need a kOps release which no longer supports
+/// the node's operating system; `None` if the upgrade needs no such release. kOps gives a node the control plane's
+/// version, whatever the step asks for.
+fn steps_needing_kops_that_drops_node_os(context: &RiskContext<'_>, node: &Node) -> Option<Vec<usize>> {
     let mut control_plane = Apiservers::of(context.inventory).map(|it| it.lo);
     let mut steps = Vec::new();
     for step in context.steps {
@@ -142,7 +145,7 @@ fn steps_with_new_kops(context: &Context<'_>, node: &Node) -> Option<Vec<usize>>
         }
         let concerns_node = is_hop && step.to >= step.from
             || context
-                .steps_moving_kubelet(node)
+                .steps_changing_kubelet_version(node)
                 .any(|it| it.number == step.number);
         if concerns_node && control_plane >= Some(kops::DROPS_SYSTEMS) {
             steps.push(step.number);
@@ -152,16 +155,19 @@ fn steps_with_new_kops(context: &Context<'_>, node: &Node) -> Option<Vec<usize>>
     Some(steps).filter(|it| !it.is_empty()).or_else(without_plan)
 }
 
-/// The end of the node's image, if one of these platforms stops offering it.
-pub(super) fn image_end_of(platforms: [&Spec; 2], node: &Node) -> Option<&'static ImageEnd> {
+/// The end of support for the node's OS image, if one of these platforms stops offering that image after some minor.
+pub(super) fn end_of_support_for_node_image(
+    platforms: [&PlatformSpec; 2],
+    node: &Node,
+) -> Option<&'static ImageEndOfSupport> {
     // Fargate reports Amazon Linux 2, and is offered with every minor.
     let image = node.machine.image.filter(|_| !node.fargate);
     let mut ends = platforms.into_iter().flat_map(|spec| spec.image_ends);
     ends.find(|end| match end.shown_by {
-        Image::System(system, major) => {
+        ImageMarker::System(system, major) => {
             image.is_some_and(|it| (it.system, it.release.major) == (system, major))
         }
-        Image::Pinned(key, value) => node.label(key) == Some(value),
+        ImageMarker::Pinned(key, value) => node.label(key) == Some(value),
     })
 }
 
@@ -171,5 +177,5 @@ fn talos_minor(node: &Node) -> Option<u16> {
     image
         .release
         .minor
-        .filter(|_| (image.system, image.release.major) == (System::Talos, 1))
+        .filter(|_| (image.system, image.release.major) == (OperatingSystem::Talos, 1))
 }

@@ -26,7 +26,9 @@ mod unchecked;
 pub(crate) use cri_o_minor::REMEDY as CRI_O_REMEDY;
 pub(crate) use old_iptables_chains::REMEDY as OLD_CHAINS_REMEDY;
 pub use risk::Risk;
-pub(crate) use risk::{CgroupEvidence, Check, Context, Evidence, Mismatch, NoRoom, NotReady, Unplanned};
-pub(crate) use stage::{BEFORE_ADVICE, CHECKS, apply_waivers, check_named, find_risks};
+pub(crate) use risk::{
+    AutoscalerMismatch, CgroupEvidence, Evidence, NoRoom, NotReady, RiskCheck, RiskContext, UnplannedUpgrade,
+};
+pub(crate) use stage::{BEFORE_ADVICE, CHECKS, apply_waivers, find_risks, risk_check_with_key};
 pub use unchecked::Unchecked;
-pub(crate) use unchecked::{Why, unchecked, unchecked_drains};
+pub(crate) use unchecked::{UncheckedReason, reasons_drain_check_is_incomplete, skipped_checks};

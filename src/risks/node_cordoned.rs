@@ -1,12 +1,12 @@
 //! `node/cordoned`: cordons leave no worker for the pods, today or during a drain.
 
-use super::risk::{Check, Context, Evidence, Found, NoRoom, Source};
+use super::risk::{Evidence, NoRoom, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Node;
 use crate::inventory::apiservers::Apiservers;
 use crate::plan::steps::StepKind;
-use crate::platforms::Room;
+use crate::platforms::DrainDestinations;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node/cordoned",
     what: "Cordons leave pods nowhere to run: every worker is cordoned; or a step drains a node whose pods fit only on \
            cordoned workers; or a cordoned Linux worker without a taint gets no step, and no schedulable node can run its \
@@ -26,13 +26,17 @@ const SOURCE: Source = Source {
     date: "2026-12-27",
 };
 
-fn find_cordoned_nodes(context: &Context<'_>, found: &mut Found) {
+fn find_cordoned_nodes(context: &RiskContext<'_>, found: &mut RiskCollector) {
     let (inventory, pod_hosts) = (context.inventory, context.pod_hosts);
-    let cordoned = || context.cordoned_workers().filter(|node| !node.is_leaving());
+    let cordoned = || {
+        context
+            .cordoned_workers()
+            .filter(|node| !node.is_being_removed_or_stopped())
+    };
     if cordoned().next().is_none() {
         return;
     }
-    let newest = Apiservers::newest_binary(inventory);
+    let newest = Apiservers::newest_binary_minor(inventory);
     let first_drain = |node: &Node| {
         let upgrader = node.upgraders.own;
         let by_hand = |to| upgrader.is_drained_by_hand() || upgrader.stranded.is_some() && Some(to) < newest;
@@ -42,10 +46,10 @@ fn find_cordoned_nodes(context: &Context<'_>, found: &mut Found) {
     };
     let oldest = Apiservers::of(inventory).map(|it| it.lo);
     let mut add = |lack, nodes: Vec<&Node>, step: Option<usize>| {
-        let is_too_new = |node: &&Node| oldest.is_some_and(|it| node.is_too_new(it));
+        let is_too_new = |node: &&Node| oldest.is_some_and(|it| node.is_worker_newer_than(it));
         let has_too_new = nodes.iter().any(is_too_new);
         if !nodes.is_empty() {
-            found.add_all(
+            found.add_risk_for_nodes(
                 Evidence::Cordoned { lack, has_too_new },
                 SOURCE,
                 nodes.into_iter(),
@@ -65,24 +69,25 @@ fn find_cordoned_nodes(context: &Context<'_>, found: &mut Found) {
             workers().filter_map(first_drain).min(),
         );
     }
-    let open = Room::of(inventory, |it| {
+    let open = DrainDestinations::among_nodes(inventory, |it| {
         pod_hosts.takes_pods(it) && !it.cordoned && !it.is_not_ready()
     });
     let is_ordinary = |node: &Node| !node.is_windows() && node.machine.repelling.is_empty();
     // The step that moves a worker ends its cordon, or replaces it.
-    let stays = |node: &Node| context.verifies || context.steps_moving_kubelet(node).next().is_none();
-    let unserved =
-        cordoned().filter(|it| is_ordinary(it) && !it.excluded && !open.admits_pods_of(it) && stays(it));
+    let stays =
+        |node: &Node| context.verifies || context.steps_changing_kubelet_version(node).next().is_none();
+    let unserved = cordoned()
+        .filter(|it| is_ordinary(it) && !it.excluded && !open.any_node_admits_pods_of(it) && stays(it));
     add(NoRoom::Ordinary, unserved.collect(), None);
 
-    let closed = Room::of(inventory, |it| pod_hosts.is_worker(it) && it.cordoned);
-    let stranded = context
-        .non_virtual_nodes()
-        .filter(|it| pod_hosts.takes_pods(it) && !open.admits_pods_of(it) && closed.admits_pods_of(it));
+    let closed = DrainDestinations::among_nodes(inventory, |it| pod_hosts.is_worker(it) && it.cordoned);
+    let stranded = context.non_virtual_nodes().filter(|it| {
+        pod_hosts.takes_pods(it) && !open.any_node_admits_pods_of(it) && closed.any_node_admits_pods_of(it)
+    });
     let (stranded, steps): (Vec<_>, Vec<_>) = stranded.filter_map(|it| Some((it, first_drain(it)?))).unzip();
     add(
         NoRoom::Drained,
-        closed.nodes_for_pods_of_any(stranded.into_iter()).collect(),
+        closed.nodes_admitting_pods_of_any(stranded.into_iter()).collect(),
         steps.into_iter().min(),
     );
 }

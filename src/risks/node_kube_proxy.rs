@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::risk::{Check, Context, Evidence, Found, Source};
+use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Node;
 use crate::inventory::labels::CILIUM_REPLACES_PROXY;
-use crate::inventory::runs::Down;
+use crate::inventory::runs::DownReason;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node/kube-proxy",
     what: "A kube-proxy on a Ready node is in a crash loop, or cannot pull its image. With --verify also one that \
            is starting, is not ready, or has ended without a replacement, and a Ready node that version-skew/kube-proxy-missing \
@@ -25,7 +25,7 @@ const SOURCE: Source = Source {
     date: "2026-12-27",
 };
 
-fn find_kube_proxy_problems(context: &Context<'_>, found: &mut Found) {
+fn find_kube_proxy_problems(context: &RiskContext<'_>, found: &mut RiskCollector) {
     let runs = &context.runs;
     for node in context
         .without_kube_proxy
@@ -36,7 +36,7 @@ fn find_kube_proxy_problems(context: &Context<'_>, found: &mut Found) {
             && node.is_expected_to_run()
             && node.label(CILIUM_REPLACES_PROXY).is_none()
         {
-            found.add(Evidence::NoKubeProxy, SOURCE, Some(node), None);
+            found.add_risk(Evidence::NoKubeProxy, SOURCE, Some(node), None);
         }
     }
     // The template of a DaemonSet stands for its unread pods, and has no node.
@@ -46,16 +46,16 @@ fn find_kube_proxy_problems(context: &Context<'_>, found: &mut Found) {
         .iter()
         .filter(|it| it.node.is_none() && context.verifies);
     for down in nodeless.filter_map(|it| runs.why_proxy_is_down(it)) {
-        if let Down::Container(first) = down {
+        if let DownReason::Container(first) = down {
             let evidence = Evidence::KubeProxy {
                 first,
                 reasons: Vec::new(),
                 of: 0,
             };
-            found.add(evidence, SOURCE, None, None);
+            found.add_risk(evidence, SOURCE, None, None);
         }
     }
-    let has_one = |node: &Node| !node.proxies.is_empty() || runs.why_ended_proxy_is_down(node).is_some();
+    let has_one = |node: &Node| !node.proxies.is_empty() || runs.why_down_if_only_proxy_ended(node).is_some();
     let nodes = context
         .inventory
         .nodes
@@ -63,11 +63,12 @@ fn find_kube_proxy_problems(context: &Context<'_>, found: &mut Found) {
         .filter(|node| node.is_judged() && has_one(node));
     let unwell = |node: &Node| {
         let down = node.proxies.iter().filter_map(|it| runs.why_proxy_is_down(it));
-        down.chain(runs.why_ended_proxy_is_down(node))
+        down.chain(runs.why_down_if_only_proxy_ended(node))
             .find_map(|down| match down {
-                Down::Container(it)
+                DownReason::Container(it)
                     if context.verifies
-                        || it.is_stuck() && !context.inventory.details.is_terminating(&it.pod) =>
+                        || it.is_crash_looping_or_cannot_start()
+                            && !context.inventory.details.is_pod_terminating(&it.pod) =>
                 {
                     Some(it)
                 }
@@ -78,7 +79,10 @@ fn find_kube_proxy_problems(context: &Context<'_>, found: &mut Found) {
         .clone()
         .filter_map(|node| Some((node, unwell(node)?)))
         .collect();
-    let Some((_, first)) = down.iter().min_by_key(|(_, it)| !it.is_stuck()) else {
+    let Some((_, first)) = down
+        .iter()
+        .min_by_key(|(_, it)| !it.is_crash_looping_or_cannot_start())
+    else {
         return;
     };
     let reasons: BTreeSet<&str> = down
@@ -91,7 +95,7 @@ fn find_kube_proxy_problems(context: &Context<'_>, found: &mut Found) {
         of: nodes.count(),
     };
     let nodes = down.iter().map(|(node, _)| *node);
-    found.add_all(
+    found.add_risk_for_nodes(
         evidence,
         SOURCE,
         nodes,

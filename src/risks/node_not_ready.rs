@@ -3,14 +3,14 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::risk::{Check, Context, Evidence, Found, NotReady, Source};
+use super::risk::{Evidence, NotReady, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::component::Component;
 use crate::inventory::version::Version;
-use crate::inventory::{KubeProxy, Node, ProxyUnit, Workload};
+use crate::inventory::{KubeProxy, Node, ProxyUpgradeUnit, Workload};
 use crate::plan::steps::Step;
 use crate::platforms;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node/not-ready",
     what: "A node is NotReady, and a step upgrades it in place, updates a kube-proxy DaemonSet with a pod on it, or waits \
            for its pool without replacing it. Also reported if such an update is under way, if an upgrade that included \
@@ -37,21 +37,24 @@ const DAEMON_SETS: Source = Source {
     date: "2026-12-26",
 };
 
-fn find_not_ready_nodes(context: &Context<'_>, found: &mut Found) {
+fn find_not_ready_nodes(context: &RiskContext<'_>, found: &mut RiskCollector) {
     let mixed = LazyCell::new(|| daemon_sets_with_mixed_versions(context));
-    let left = LazyCell::new(|| daemon_sets_short_of_goal(context));
+    let left = LazyCell::new(|| kube_proxy_daemon_sets_not_at_target(context));
     let is_due = |node: &Node| {
         context.verifies
-            || context.is_done && context.rest.is_some_and(|it| it.goal_includes_node(&node.name))
+            || context.is_done
+                && context
+                    .rest
+                    .is_some_and(|it| it.must_node_reach_target(&node.name))
     };
     let is_all = context.non_virtual_nodes().all(Node::is_not_ready);
     for node in context
         .non_virtual_nodes()
-        .filter(|node| node.is_not_ready() && !node.is_server())
+        .filter(|node| node.is_not_ready() && !node.is_control_plane_or_etcd_host())
     {
         let mut reasons = Vec::new();
         // After its own step the node is Ready or replaced, or the runbook has stopped.
-        let first = context.kubelet_steps_with_drain(node).next();
+        let first = context.kubelet_steps_and_whether_they_drain(node).next();
         let upgrade = first.map(|(step, _)| step.number);
         let before = |step: &&Step| upgrade.is_none_or(|upgrade| step.number < upgrade);
         let earlier = || context.steps.iter().take_while(before);
@@ -61,7 +64,7 @@ fn find_not_ready_nodes(context: &Context<'_>, found: &mut Found) {
             );
         } else if node.is_expected_to_run() {
             // The wait leaves out a host by its name. A provider's node may have another name on the day of the change.
-            let wait = earlier().find(|step| moves_pool_of(step, node));
+            let wait = earlier().find(|step| step_changes_kubelets_in_pool_of(step, node));
             reasons.extend(wait.map(|step| (NotReady::HoldsWait, Some(step.number))));
         }
         // Excluded nodes count too, because neither the platform nor a DaemonSet skips them.
@@ -80,11 +83,11 @@ fn find_not_ready_nodes(context: &Context<'_>, found: &mut Found) {
             .iter()
             .filter_map(|it| Some((it, daemon_set_name(it)?)))
         {
-            let is_own = |workload: &Workload| workload.is_one_of(&[name]);
+            let is_own = |workload: &Workload| workload.is_daemon_set_named_in(&[name]);
             let update = earlier().find(|step| step.workloads.iter().any(is_own));
             let is_under_way = || match context.rest {
                 _ if node.is_expected_to_run() => {
-                    context.inventory.details.is_terminating(&proxy.pod) || mixed.contains(name)
+                    context.inventory.details.is_pod_terminating(&proxy.pod) || mixed.contains(name)
                 }
                 Some(rest) if rest.has_arrived => left.contains(name),
                 _ => mixed.contains(name),
@@ -110,25 +113,26 @@ fn find_not_ready_nodes(context: &Context<'_>, found: &mut Found) {
                 NotReady::RefusedBy(_) => context.platform.needs_ready_nodes.unwrap_or(NODES),
                 _ => NODES,
             };
-            found.add(Evidence::NotReady(reason), source, Some(node), step);
+            found.add_risk(Evidence::NotReady(reason), source, Some(node), step);
         }
     }
 }
 
-fn moves_pool_of(step: &Step, node: &Node) -> bool {
+fn step_changes_kubelets_in_pool_of(step: &Step, node: &Node) -> bool {
     step.moves_kubelets() && step.pools.iter().any(|it| it.name == node.pool)
 }
 
 fn daemon_set_name(proxy: &KubeProxy) -> Option<&str> {
     match &proxy.unit {
-        ProxyUnit::Workload(owner) if owner.kind == "DaemonSet" => Some(&owner.name),
-        ProxyUnit::Outside(own) => Some(&own.name),
-        ProxyUnit::Workload(_) | ProxyUnit::Static | ProxyUnit::Lone => None,
+        ProxyUpgradeUnit::Workload(owner) if owner.kind == "DaemonSet" => Some(&owner.name),
+        ProxyUpgradeUnit::Outside(own) => Some(&own.name),
+        ProxyUpgradeUnit::Workload(_) | ProxyUpgradeUnit::Static | ProxyUpgradeUnit::Lone => None,
     }
 }
 
-/// The DaemonSets on the nodes that must run, and whose kube-proxy has not met the goal.
-fn daemon_sets_short_of_goal<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
+/// The kube-proxy DaemonSets with a pod on a node whose kube-proxy has not reached the target. Only nodes that are
+/// expected to run count.
+fn kube_proxy_daemon_sets_not_at_target<'a>(context: &RiskContext<'a>) -> BTreeSet<&'a str> {
     let left = context.rest.iter().flat_map(|rest| &rest.left);
     let names = left
         .filter(|(lag, _)| lag.component == Component::KubeProxy)
@@ -142,8 +146,8 @@ fn daemon_sets_short_of_goal<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
         .collect()
 }
 
-/// The DaemonSets that have several versions on the nodes that must run.
-fn daemon_sets_with_mixed_versions<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
+/// The kube-proxy DaemonSets whose pods run more than one version. Only nodes that are expected to run count.
+fn daemon_sets_with_mixed_versions<'a>(context: &RiskContext<'a>) -> BTreeSet<&'a str> {
     let nodes = context
         .inventory
         .nodes

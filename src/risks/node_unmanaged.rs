@@ -1,9 +1,9 @@
 //! `node/unmanaged`: the platform's command fails with a node that runs another operating system.
 
-use super::risk::{Check, Context, Evidence, Found};
+use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext};
 use crate::platforms;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node/unmanaged",
     what: "A step upgrades kubelets of Talos, and a node of the cluster runs another operating system. If that is a \
            control plane node, the control plane step is concerned too.",
@@ -17,7 +17,7 @@ pub(super) static CHECK: Check = Check {
     find: find_unmanaged_nodes,
 };
 
-fn find_unmanaged_nodes(context: &Context<'_>, found: &mut Found) {
+fn find_unmanaged_nodes(context: &RiskContext<'_>, found: &mut RiskCollector) {
     let platform = context.platform;
     let Some(hint) = platform.foreign_node_hint else {
         return;
@@ -26,14 +26,14 @@ fn find_unmanaged_nodes(context: &Context<'_>, found: &mut Found) {
     let nodes = |is_foreign| {
         context
             .non_virtual_nodes()
-            .filter(move |it| platform.is_foreign(it) == is_foreign)
+            .filter(move |it| platform.cannot_upgrade_os_of(it) == is_foreign)
     };
     if nodes(true).next().is_none() {
         return;
     }
     let kubelets = nodes(false).filter_map(|node| {
         context
-            .steps_moving_kubelet(node)
+            .steps_changing_kubelet_version(node)
             .find(|step| step.to >= step.from)
     });
     let hop = context.control_plane_upgrades().next();
@@ -43,6 +43,6 @@ fn find_unmanaged_nodes(context: &Context<'_>, found: &mut Found) {
             platform: platform.title,
             instead: hint.text,
         };
-        found.add_all(evidence, hint.source, nodes(true), [step]);
+        found.add_risk_for_nodes(evidence, hint.source, nodes(true), [step]);
     }
 }

@@ -1,11 +1,11 @@
 //! `node/old-iptables-chains`: a kube-proxy is so old that its update would skip the versions that remove its chains.
 
-use super::risk::{Check, Context, Evidence, Found, Source};
+use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{KubeProxy, Node, ProxyUnit};
+use crate::inventory::{KubeProxy, Node, ProxyUpgradeUnit};
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node/old-iptables-chains",
     what: "A kube-proxy runs 1.23 or older under a kube-apiserver of 1.28 or newer. An excluded node counts too, except \
            with --verify. Not reported on Windows, or for a static pod on a node that is upgraded by replacement.",
@@ -33,7 +33,7 @@ const SOURCE: Source = Source {
     date: "2027-01-02",
 };
 
-fn find_skipped_iptables_cleanups(context: &Context<'_>, found: &mut Found) {
+fn find_skipped_iptables_cleanups(context: &RiskContext<'_>, found: &mut RiskCollector) {
     let inventory = context.inventory;
     if Apiservers::of(inventory).is_none_or(|it| it.hi < FIRST_LEAVING_CHAINS) {
         return;
@@ -46,7 +46,7 @@ fn find_skipped_iptables_cleanups(context: &Context<'_>, found: &mut Found) {
     let strays = inventory.stray_proxies.iter().map(|proxy| (proxy, None));
     for (proxy, node) in listed.chain(strays) {
         let is_replaced =
-            |node: &Node| proxy.unit == ProxyUnit::Static && node.upgraders.own.replaces_nodes();
+            |node: &Node| proxy.unit == ProxyUpgradeUnit::Static && node.upgraders.own.replaces_nodes();
         if let Some(minor) = proxy.version.as_ref().map(Version::minor)
             && minor <= LAST_WRITING_CHAINS
             && !node.is_some_and(is_replaced)
@@ -55,17 +55,18 @@ fn find_skipped_iptables_cleanups(context: &Context<'_>, found: &mut Found) {
             let steps = context
                 .steps_needing_healthy_control_plane()
                 .take(1)
-                .chain(step_skipping_chain_cleanup(context, proxy));
+                .chain(step_skipping_iptables_chain_cleanup(context, proxy));
             match (node, &proxy.node) {
-                (None, Some(host)) => found.add_host(evidence, SOURCE, host, steps),
-                _ => found.add(evidence, SOURCE, node, steps),
+                (None, Some(host)) => found.add_risk_for_host(evidence, SOURCE, host, steps),
+                _ => found.add_risk(evidence, SOURCE, node, steps),
             }
         }
     }
 }
 
-/// The step that takes this kube-proxy past all minors that remove the chains.
-fn step_skipping_chain_cleanup(context: &Context<'_>, proxy: &KubeProxy) -> Option<usize> {
+/// The number of the step that updates this kube-proxy past all minors that clean up the old `KUBE-XLB-*` iptables
+/// chains.
+fn step_skipping_iptables_chain_cleanup(context: &RiskContext<'_>, proxy: &KubeProxy) -> Option<usize> {
     let workload = proxy.workload();
     let mut steps = context.steps.iter().filter(|step| step.to > LAST_WRITING_CHAINS);
     let update = steps.find(|step| match (&workload, &proxy.node) {

@@ -1,11 +1,11 @@
 //! `control-plane/operator`: a ClusterOperator of OpenShift is Degraded or not Available, or does not allow the upgrade.
 
-use super::risk::{Check, Context, Evidence, Found, Source};
+use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Instance;
 use crate::inventory::health::OperatorState;
 use crate::plan::steps::StepKind;
 
-pub(super) static CHECK: Check = Check {
+pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "control-plane/operator",
     what: "A ClusterOperator of OpenShift is Degraded, or is not Available and not Progressing either, or is not \
            Upgradeable and the target is another minor version. With --verify, also one that is not Available while it is \
@@ -14,7 +14,7 @@ pub(super) static CHECK: Check = Check {
           does not finish while an operator is Degraded or not Available.",
     remedy: "Do what the operator's message says.",
     sources: || vec![SOURCE],
-    find: find_operator_risks,
+    find: find_cluster_operator_risks,
 };
 
 const SOURCE: Source = Source {
@@ -22,7 +22,7 @@ const SOURCE: Source = Source {
     date: "2026-12-26",
 };
 
-fn find_operator_risks(context: &Context<'_>, found: &mut Found) {
+fn find_cluster_operator_risks(context: &RiskContext<'_>, found: &mut RiskCollector) {
     for operator in &context.inventory.details.operators {
         let steps: Vec<usize> = match operator.state {
             OperatorState::Unavailable | OperatorState::Degraded => {
@@ -46,6 +46,6 @@ fn find_operator_risks(context: &Context<'_>, found: &mut Found) {
                     .collect()
             }
         };
-        found.add(Evidence::Operator(operator.clone()), SOURCE, None, steps);
+        found.add_risk(Evidence::Operator(operator.clone()), SOURCE, None, steps);
     }
 }

@@ -8,32 +8,32 @@ use foldhash::HashMap;
 use crate::advice::{Advice, EtcdPatchBy};
 use crate::inventory::component::Component;
 use crate::inventory::extras::BudgetOperator;
-use crate::inventory::health::{Unwell, UnwellOperator};
+use crate::inventory::health::{UnhealthyContainer, UnhealthyOperator};
 use crate::inventory::os_image::{self, OsImage};
 use crate::inventory::platform::Platform;
 use crate::inventory::release::Release;
-use crate::inventory::runs::RunningState;
+use crate::inventory::runs::ClusterHealth;
 use crate::inventory::selector::NodeSelector;
-use crate::inventory::static_pods::Missing;
+use crate::inventory::static_pods::MissingStaticPods;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node};
-use crate::plan::rest::Rest;
+use crate::plan::rest::TargetProgress;
 use crate::plan::steps::{Step, StepKind};
 pub(super) use crate::platforms::Source;
-use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, PodHosts, Spec};
+use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, PlatformSpec, UserPodPlacement};
 
 /// The check for one kind of risk, with the texts of `explain`.
 #[derive(Debug)]
-pub(crate) struct Check {
+pub(crate) struct RiskCheck {
     pub(crate) key: &'static str,
     pub(crate) what: &'static str,
     pub(crate) why: &'static str,
     pub(crate) remedy: &'static str,
     pub(crate) sources: fn() -> Vec<Source>,
-    pub(super) find: fn(&Context<'_>, &mut Found),
+    pub(super) find: fn(&RiskContext<'_>, &mut RiskCollector),
 }
 
-impl Check {
+impl RiskCheck {
     /// Whether this check needs `--check-drains`.
     pub(crate) fn is_about_drains(&self) -> bool {
         self.key == super::disruption_budget::CHECK.key
@@ -48,9 +48,10 @@ pub(crate) enum Evidence {
         image: &'static str,
         last: Minor,
         instead: &'static str,
-        /// The warning that the platform may refuse the control plane's step; `None` unless the upgrade has that step.
+        /// The warning that the platform may refuse to upgrade the control plane beyond `last`; `None` unless the upgrade
+        /// goes that far.
         refusal: Option<&'static str>,
-        /// Whether a step moves these nodes, and cannot do so in their pool.
+        /// Whether a step upgrades these nodes, and they must be replaced by a new pool with another image for that.
         needs_new_pool: bool,
     },
     /// Karpenter makes no node of this image once the control plane is above `last`.
@@ -59,18 +60,19 @@ pub(crate) enum Evidence {
         last: Minor,
         instead: &'static str,
     },
-    /// A step needs a kOps that cannot set up a node with this operating system.
+    /// A step needs a release of kOps that no longer supports this operating system on nodes.
     KopsDrops {
         system: &'static str,
     },
-    /// Servers with etcd run `release`, which is older than `needed`.
+    /// Hosts with embedded etcd run the Kubernetes `release`, which is older than `needed`: the release with the etcd
+    /// patch that must run before etcd's next minor.
     EtcdPatch {
         etcd: &'static EmbeddedEtcd,
         release: String,
         needed: &'static str,
-        /// The platform that chooses the release, if the operator cannot.
+        /// The platform that chooses the Kubernetes release, such as Harvester, if the operator cannot.
         chosen_by: Option<&'static str>,
-        /// Whether a server is beyond `needed`, so that `needed` as a target would downgrade it.
+        /// Whether a server runs a release newer than `needed`, so that `needed` as the target would downgrade it.
         has_newer_server: bool,
     },
     /// Members of etcd on kubeadm run `version`, which is older than the patch that the upgrade needs.
@@ -79,21 +81,24 @@ pub(crate) enum Evidence {
         version: semver::Version,
         patch: EtcdPatchBy,
     },
-    /// The hosts have the containerd of their image, which has no image volumes.
+    /// Control plane hosts use the containerd of their OS image, which is too old for the image volume as which kOps
+    /// mounts etcd.
     EtcdImageVolume {
-        containerd: os_image::Release,
-        /// The first release of kOps that uses an image volume on the way to the target.
+        containerd: os_image::OsOrKernelVersion,
+        /// The first kOps minor, of those that the upgrade needs, that mounts etcd as an image volume.
         kops: Minor,
     },
     TalosEnds {
-        talos: os_image::Release,
+        talos: os_image::OsOrKernelVersion,
         last: Minor,
-        /// Whether `last` is a guess, because this release of Talos is not among the known ones.
+        /// Whether `last`, the newest Kubernetes minor that this Talos supports, is a guess, because its release is not
+        /// among the known ones.
         is_guess: bool,
     },
     CgroupV1 {
         sign: CgroupEvidence,
-        /// What the installer needs in addition to stay on cgroup v1; `None` unless the installer refuses cgroup v1 too.
+        /// The extra setting that the installer, such as kubeadm, needs to stay on cgroup v1; `None` unless the installer
+        /// refuses cgroup v1 as the kubelet does.
         installer: Option<&'static str>,
     },
     CriO {
@@ -102,24 +107,26 @@ pub(crate) enum Evidence {
     },
     Autoscaler {
         minor: Minor,
-        mismatch: Mismatch,
+        mismatch: AutoscalerMismatch,
     },
     Budget {
         namespace: String,
         name: String,
         /// Whether the disruption controller cannot count the budget's pods.
         is_uncounted: bool,
-        /// The cordoned workers without a pod of this budget. The budget's other pods may be waiting for one of them.
+        /// The cordoned workers without a pod of this disruption budget. The budget's other pods may be pending until one
+        /// of them is uncordoned.
         cordoned: Vec<String>,
         /// What the platform does with a drain that the budget blocks.
         then: Option<&'static str>,
     },
-    /// These budgets select the same pods.
+    /// These PodDisruptionBudgets select the same pods.
     SeveralBudgets {
         namespace: String,
         names: Vec<String>,
     },
-    /// Budgets that their operator releases by itself during a drain, each as `NAMESPACE/NAME`.
+    /// PodDisruptionBudgets that their operator, such as Longhorn, lifts by itself during a drain; each as
+    /// `NAMESPACE/NAME`.
     OperatorBudgets {
         operator: BudgetOperator,
         budgets: Vec<String>,
@@ -127,17 +134,17 @@ pub(crate) enum Evidence {
     ControlPlaneNodeNotReady,
     /// The Lease of a k0s controller is released or stale.
     ControllerDown,
-    Missing(Missing),
+    Missing(MissingStaticPods),
     /// A control plane component or a member of etcd does not run. Without `container`, the pod is on a worker that is
     /// NotReady.
     NotRunning {
         name: &'static str,
-        container: Option<Unwell>,
+        container: Option<UnhealthyContainer>,
     },
-    Operator(UnwellOperator),
+    Operator(UnhealthyOperator),
     NotReady(NotReady),
     KubeProxy {
-        first: Unwell,
+        first: UnhealthyContainer,
         /// The reasons why the kube-proxy pods do not run, sorted.
         reasons: Vec<String>,
         /// How many nodes have a kube-proxy.
@@ -147,11 +154,11 @@ pub(crate) enum Evidence {
     NoKubeProxy,
     /// A kube-proxy of this minor writes iptables chains that the control plane's minor does not remove.
     OldChains(Minor),
-    /// The Flannel of these k3s agents may not list Nodes under servers of this minor.
+    /// The built-in Flannel of these k3s agents needs to list Nodes, which kube-apiservers of this minor forbid.
     K3sFlannel {
         servers: Minor,
     },
-    /// The platform's command fails with these nodes.
+    /// The platform's upgrade command fails on these nodes, because they run an operating system that it does not manage.
     Unmanaged {
         platform: &'static str,
         instead: &'static str,
@@ -163,7 +170,7 @@ pub(crate) enum Evidence {
     },
 }
 
-/// Which pods the cordons leave without room.
+/// Which pods have no node to run on because workers are cordoned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum NoRoom {
     /// Every worker is cordoned.
@@ -185,23 +192,23 @@ pub(crate) enum NotReady {
     StallsDaemonSet(String),
     /// This platform upgrades its control plane only while all nodes are Ready.
     RefusedBy(&'static str),
-    /// A step waits for the node's pool, and does not replace the node.
+    /// A step waits until all nodes of the pool are Ready, and does not replace this node, so the wait does not end.
     HoldsWait,
-    /// The upgrade is done and included the node, or `--verify` asks for all nodes.
+    /// The node must be Ready by now: an upgrade that included it is complete, or `--verify` was given.
     AfterUpgrade,
 }
 
-/// What shows that a node uses cgroup v1. Only the label is certain.
+/// What shows that a node uses cgroup v1: a node label, its operating system or its kernel. Only the label is certain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum CgroupEvidence {
     Label,
     System(OsImage),
-    Kernel(os_image::Release),
+    Kernel(os_image::OsOrKernelVersion),
 }
 
 /// How cluster-autoscaler differs from a minor of the control plane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Mismatch {
+pub(crate) enum AutoscalerMismatch {
     Newer(Minor),
     Behind(Minor),
     BehindTarget(Minor),
@@ -269,14 +276,14 @@ impl Risk {
         self.key == super::node_kube_proxy::CHECK.key
     }
 
-    /// Whether `--preflight` fails on this risk. A reader who follows the remedy of any other risk can still have that
-    /// risk when the upgrade starts.
-    pub(crate) fn stops_preflight(&self) -> bool {
+    /// Whether `--preflight` fails on this risk: an unhealthy control plane or OpenShift ClusterOperator. Other risks do
+    /// not count, because an operator who follows their remedy can still have them when the upgrade starts.
+    pub(crate) fn fails_preflight_check(&self) -> bool {
         self.is_control_plane_down() || self.key == super::operator::CHECK.key
     }
 
     /// Whether this risk is a state that is normal for a short time, and so counts only with `--verify`.
-    pub(crate) const fn is_only_for_verify(&self) -> bool {
+    pub(crate) const fn counts_only_with_verify_flag(&self) -> bool {
         match &self.evidence {
             Evidence::Operator(operator) => operator.may_be_deploying,
             Evidence::NoKubeProxy => true,
@@ -285,7 +292,7 @@ impl Risk {
     }
 
     /// The disruption budgets that cause this risk, each as `NAMESPACE/NAME`.
-    pub(crate) fn budgets(&self) -> Vec<String> {
+    pub(crate) fn disruption_budget_names(&self) -> Vec<String> {
         match &self.evidence {
             Evidence::Budget { namespace, name, .. } => vec![format!("{namespace}/{name}")],
             Evidence::SeveralBudgets { namespace, names } => {
@@ -312,9 +319,9 @@ impl Risk {
 }
 
 /// The input of every check for risks: the cluster, the plan and the flags.
-pub(crate) struct Context<'a> {
+pub(crate) struct RiskContext<'a> {
     pub(crate) inventory: &'a Inventory,
-    pub(crate) runs: RunningState<'a>,
+    pub(crate) runs: ClusterHealth<'a>,
     pub(crate) exclude: &'a [NodeSelector],
     /// The steps of the plan, if there is one.
     pub(crate) steps: &'a [Step],
@@ -325,34 +332,36 @@ pub(crate) struct Context<'a> {
     pub(crate) target: Option<Minor>,
     /// The target, if it was typed with a patch.
     pub(crate) patch: Option<Release>,
-    pub(crate) unplanned: Option<Unplanned<'a>>,
+    pub(crate) unplanned: Option<UnplannedUpgrade<'a>>,
     /// The platform that upgrades the control plane.
-    pub(crate) platform: &'static Spec,
-    pub(crate) pod_hosts: PodHosts,
-    /// The goal of the upgrade, and what has not reached it yet.
-    pub(crate) rest: Option<&'a Rest>,
-    /// Whether the upgrade is complete, so that the nodes of the goal must be Ready by now.
+    pub(crate) platform: &'static PlatformSpec,
+    pub(crate) pod_hosts: UserPodPlacement,
+    /// The target version, and the components that have not reached it yet.
+    pub(crate) rest: Option<&'a TargetProgress>,
+    /// Whether the upgrade is complete, so that the nodes that it included must be Ready by now.
     pub(crate) is_done: bool,
     /// Whether `--verify` was given. Then all nodes and components must run by now, also those that are only joining or
     /// starting.
     pub(crate) verifies: bool,
     /// The nodes in the finding `version-skew/kube-proxy-missing`.
     pub(crate) without_kube_proxy: &'a [String],
-    /// The steps that move the kubelet of each node, and whether they drain it. Most clusters have no risk, so it is
-    /// made on first use.
+    /// By node name: the steps that change the node's kubelet version, and whether each drains the node. Most clusters
+    /// have no risk, so this is computed on first use.
     pub(crate) moves: OnceCell<HashMap<&'a str, Vec<(&'a Step, bool)>>>,
 }
 
-/// An upgrade without a plan, as from a pasted table of nodes.
+/// The nodes that an upgrade would change if no plan could be made for it, as when the input is only a pasted table of
+/// nodes.
 #[derive(Clone, Copy)]
-pub(crate) enum Unplanned<'a> {
-    /// These nodes, sorted, must be upgraded first. A plan would take them to the minor before the target.
+pub(crate) enum UnplannedUpgrade<'a> {
+    /// These nodes, sorted, must be upgraded before the control plane reaches the given target minor. A plan would take
+    /// them to the minor before it.
     First(&'a [String], Minor),
     /// All nodes are to run the target.
     All(Minor),
 }
 
-impl<'a> Context<'a> {
+impl<'a> RiskContext<'a> {
     /// The nodes that are not virtual.
     pub(super) fn non_virtual_nodes(&self) -> impl Iterator<Item = &'a Node> + use<'a> {
         let nodes = self.inventory.nodes.iter();
@@ -378,15 +387,15 @@ impl<'a> Context<'a> {
     }
 
     /// The platform that the cluster runs on, and the one that upgrades it. They are often the same.
-    pub(super) fn platforms(&self) -> [&'static Spec; 2] {
+    pub(super) fn hosting_and_upgrading_platforms(&self) -> [&'static PlatformSpec; 2] {
         let own = self.platform;
         let distribution = self.inventory.distribution.as_ref();
         [distribution.map_or(own, |it| it.platform.spec()), own]
     }
 
-    /// The number of the step that takes the control plane to exactly this minor. The list is empty if an upgrade without
-    /// a plan does that, and `None` means that the upgrade does not.
-    pub(super) fn control_plane_step_to(&self, minor: Minor) -> Option<Vec<usize>> {
+    /// The number of the step that upgrades the control plane to exactly this minor, as a list of one. The list is empty
+    /// if the upgrade passes that minor but has no plan; `None` if the upgrade does not pass it.
+    pub(super) fn steps_taking_control_plane_to(&self, minor: Minor) -> Option<Vec<usize>> {
         let mut hops = self.steps.iter().filter(|step| step.kind == StepKind::Hop);
         if let Some(hop) = hops.find(|hop| hop.to == minor && hop.from < minor) {
             return Some(vec![hop.number]);
@@ -400,9 +409,12 @@ impl<'a> Context<'a> {
         is_on_the_way.then(Vec::new)
     }
 
-    /// The steps that move the kubelet of a node, in their order, and whether each drains it. Until there is advice,
-    /// only the plan's own nodes are known, and no drain.
-    pub(super) fn kubelet_steps_with_drain(&self, node: &Node) -> impl Iterator<Item = (&'a Step, bool)> {
+    /// The steps that change the kubelet version of a node, in their order, and whether each drains it. Before the
+    /// commands for the steps are worked out, only nodes that the plan names are known, and no step counts as a drain.
+    pub(super) fn kubelet_steps_and_whether_they_drain(
+        &self,
+        node: &Node,
+    ) -> impl Iterator<Item = (&'a Step, bool)> {
         let moves = self.moves.get_or_init(|| {
             let mut moves: HashMap<&str, Vec<_>> = HashMap::default();
             for step in self.steps {
@@ -421,39 +433,47 @@ impl<'a> Context<'a> {
         moves.get(node.name.as_str()).into_iter().flatten().copied()
     }
 
-    pub(super) fn steps_moving_kubelet(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
-        self.kubelet_steps_with_drain(node).map(|(step, _)| step)
+    pub(super) fn steps_changing_kubelet_version(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
+        self.kubelet_steps_and_whether_they_drain(node)
+            .map(|(step, _)| step)
     }
 
     pub(super) fn steps_draining(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
-        self.kubelet_steps_with_drain(node)
+        self.kubelet_steps_and_whether_they_drain(node)
             .filter_map(|(step, is_drained)| is_drained.then_some(step))
     }
 
-    /// The numbers of the steps that take a node's kubelet above `last`. The list is empty if an upgrade without a plan
-    /// does that. `None` if the upgrade does not, or if the kubelet is above `last` today and so has shown that it can
-    /// be.
-    pub(super) fn steps_taking_kubelet_above(&self, node: &Node, last: Minor) -> Option<Vec<usize>> {
-        node.kubelet_minor().filter(|kubelet| *kubelet <= last)?;
+    /// The numbers of the steps that take a node's kubelet above `last_supported_minor`. The list is empty if the upgrade
+    /// does that but has no plan. `None` if the upgrade does not, or if the kubelet already runs a newer minor and so is
+    /// known to work there.
+    pub(super) fn steps_taking_kubelet_above(
+        &self,
+        node: &Node,
+        last_supported_minor: Minor,
+    ) -> Option<Vec<usize>> {
+        node.kubelet_minor()
+            .filter(|kubelet| *kubelet <= last_supported_minor)?;
         let is_above = match self.unplanned {
-            Some(Unplanned::First(nodes, target)) => {
-                target > last.next() && nodes.binary_search(&node.name).is_ok()
+            Some(UnplannedUpgrade::First(nodes, target)) => {
+                target > last_supported_minor.next() && nodes.binary_search(&node.name).is_ok()
             }
-            Some(Unplanned::All(target)) => target > last && node.is_judged(),
+            Some(UnplannedUpgrade::All(target)) => target > last_supported_minor && node.is_judged(),
             None => false,
         };
-        let above = self.steps_moving_kubelet(node).filter(|step| step.to > last);
+        let above = self
+            .steps_changing_kubelet_version(node)
+            .filter(|step| step.to > last_supported_minor);
         let steps: Vec<usize> = above.map(|step| step.number).collect();
         (is_above || !steps.is_empty()).then_some(steps)
     }
 
-    /// The numbers of the steps that take the control plane above `last`. The list is empty if an upgrade without a plan
-    /// does that, and `None` means that the upgrade does not.
-    pub(super) fn steps_taking_control_plane_above(&self, last: Minor) -> Option<Vec<usize>> {
+    /// The numbers of the steps that take the control plane above `last_supported_minor`. The list is empty if the
+    /// upgrade does that but has no plan; `None` if the upgrade does not.
+    pub(super) fn steps_taking_control_plane_above(&self, last_supported_minor: Minor) -> Option<Vec<usize>> {
         let hops = self.steps.iter().filter(|step| step.kind == StepKind::Hop);
-        let above = hops.filter(|hop| hop.to > last.max(hop.from));
+        let above = hops.filter(|hop| hop.to > last_supported_minor.max(hop.from));
         let steps: Vec<usize> = above.map(|hop| hop.number).collect();
-        let is_above = self.unplanned.is_some() && self.target > Some(last);
+        let is_above = self.unplanned.is_some() && self.target > Some(last_supported_minor);
         (is_above || !steps.is_empty()).then_some(steps)
     }
 
@@ -466,9 +486,9 @@ impl<'a> Context<'a> {
     }
 }
 
-/// What a check has found so far.
+/// The risks that one check has found so far: each piece of evidence with its nodes, steps and sources.
 #[derive(Default)]
-pub(super) struct Found(BTreeMap<Evidence, Occurrences>);
+pub(super) struct RiskCollector(BTreeMap<Evidence, Occurrences>);
 
 #[derive(Default)]
 struct Occurrences {
@@ -478,26 +498,26 @@ struct Occurrences {
     sources: BTreeSet<&'static str>,
 }
 
-impl Found {
-    pub(super) fn add(
+impl RiskCollector {
+    pub(super) fn add_risk(
         &mut self,
         evidence: Evidence,
         source: Source,
         node: Option<&Node>,
-        steps: impl IntoIterator<Item = usize>,
+        step_numbers: impl IntoIterator<Item = usize>,
     ) {
-        self.add_all(evidence, source, node.into_iter(), steps);
+        self.add_risk_for_nodes(evidence, source, node.into_iter(), step_numbers);
     }
 
-    /// Adds evidence for a host by its name, because it may have no Node.
-    pub(super) fn add_host(
+    /// Records a risk for a host by its name, because the host may have no Node object.
+    pub(super) fn add_risk_for_host(
         &mut self,
         evidence: Evidence,
         source: Source,
         host: &str,
-        steps: impl IntoIterator<Item = usize>,
+        step_numbers: impl IntoIterator<Item = usize>,
     ) {
-        self.add(evidence.clone(), source, None, steps);
+        self.add_risk(evidence.clone(), source, None, step_numbers);
         self.0
             .entry(evidence)
             .or_default()
@@ -505,18 +525,18 @@ impl Found {
             .insert(host.to_owned(), None);
     }
 
-    pub(super) fn add_all<'a>(
+    pub(super) fn add_risk_for_nodes<'a>(
         &mut self,
         evidence: Evidence,
         source: Source,
         nodes: impl Iterator<Item = &'a Node>,
-        steps: impl IntoIterator<Item = usize>,
+        step_numbers: impl IntoIterator<Item = usize>,
     ) {
         let places = self.0.entry(evidence).or_default();
         places
             .nodes
             .extend(nodes.map(|node| (node.name.clone(), node.pool.clone())));
-        places.steps.extend(steps);
+        places.steps.extend(step_numbers);
         places.sources.insert(source.url);
     }
 

@@ -1,14 +1,14 @@
 //! Runs all checks, and applies the waivers to their risks.
 
-use super::risk::{Check, Context, Found, Risk};
+use super::risk::{Risk, RiskCheck, RiskCollector, RiskContext};
 use super::{
     cgroup_v1, cluster_autoscaler, control_plane_not_ready, cri_o_minor, disruption_budget,
     etcd_image_volume, etcd_patch, k3s_flannel, last_minor, node_cordoned, node_kube_proxy, node_not_ready,
     node_unmanaged, old_iptables_chains, operator,
 };
-use crate::policy::waivers::{Acceptance, Accepted, Coverage, Matching};
+use crate::policy::waivers::{Acceptance, Accepted, Coverage, WaiverMatcher};
 
-pub(crate) static CHECKS: [&Check; 15] = [
+pub(crate) static CHECKS: [&RiskCheck; 15] = [
     &control_plane_not_ready::CHECK,
     &operator::CHECK,
     &etcd_patch::CHECK,
@@ -26,18 +26,19 @@ pub(crate) static CHECKS: [&Check; 15] = [
     &disruption_budget::CHECK,
 ];
 
-/// The checks whose risks can [replace commands](Risk::replaces_commands), so that the advice needs them.
-pub(crate) static BEFORE_ADVICE: [&Check; 1] = [&last_minor::CHECK];
+/// The risk checks that run before the commands for the steps are written, because their remedy can [replace a
+/// command](Risk::replaces_commands).
+pub(crate) static BEFORE_ADVICE: [&RiskCheck; 1] = [&last_minor::CHECK];
 
-pub(crate) fn check_named(key: &str) -> Option<&'static Check> {
+pub(crate) fn risk_check_with_key(key: &str) -> Option<&'static RiskCheck> {
     CHECKS.into_iter().find(|check| check.key == key)
 }
 
 /// The risks of a cluster and its plan, in the order of their first steps; those without a step come first.
-pub(crate) fn find_risks(checks: &[&Check], context: &Context<'_>) -> Vec<Risk> {
+pub(crate) fn find_risks(checks: &[&RiskCheck], context: &RiskContext<'_>) -> Vec<Risk> {
     let mut risks = Vec::new();
     for check in checks {
-        let mut found = Found::default();
+        let mut found = RiskCollector::default();
         (check.find)(context, &mut found);
         risks.extend(found.into_risks(check.key));
     }
@@ -49,29 +50,30 @@ pub(crate) fn find_risks(checks: &[&Check], context: &Context<'_>) -> Vec<Risk> 
 /// for each that has the key of a risk.
 pub(crate) fn apply_waivers(
     risks: &mut [Risk],
-    acceptance_of_findings: &Acceptance,
+    waivers_applied_to_findings: &Acceptance,
     today: jiff::civil::Date,
-    fails_on: impl Fn(&Risk) -> bool,
+    gate_fails_on_risk: impl Fn(&Risk) -> bool,
 ) -> Vec<Accepted> {
-    let mut waivers = acceptance_of_findings.waivers.clone();
+    let mut waivers = waivers_applied_to_findings.waivers.clone();
     for accepted in waivers
         .iter_mut()
-        .filter(|it| check_named(&it.waiver.key).is_some())
+        .filter(|it| risk_check_with_key(&it.waiver.key).is_some())
     {
-        accepted.state = accepted.waiver.state_without_match(today);
+        accepted.state = accepted.waiver.state_by_expiry_date(today);
     }
-    let mut matching = Matching::of(&mut waivers);
+    let mut matching = WaiverMatcher::of(&mut waivers);
     for risk in risks {
-        let own = acceptance_of_findings.index.candidates_for_risk(risk.key);
-        let Coverage { is_whole, nodes } = matching.accepted_part(&own, &risk.nodes, &risk.budgets());
+        let own = waivers_applied_to_findings.index.candidates_for_risk(risk.key);
+        let Coverage { is_whole, nodes } =
+            matching.record_matches_and_return_coverage(&own, &risk.nodes, &risk.disruption_budget_names());
         let open = risk
             .nodes
             .iter()
             .filter(|node| !is_whole && !nodes.contains(*node));
         risk.open_nodes = open.cloned().collect();
         let is_accepted = is_whole || !risk.nodes.is_empty() && risk.open_nodes.is_empty();
-        (risk.is_accepted, risk.fails_gate) = (is_accepted, fails_on(risk) && !is_accepted);
+        (risk.is_accepted, risk.fails_gate) = (is_accepted, gate_fails_on_risk(risk) && !is_accepted);
     }
-    matching.record_matches();
+    matching.write_matches_into_waivers();
     waivers
 }

@@ -10,7 +10,7 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse as _, Response};
 use subtle::{Choice, ConstantTimeEq as _};
 
-use super::answer::Problem;
+use super::answer::HttpProblem;
 use crate::collect::masking::SecretString;
 use crate::collect::small_file;
 
@@ -18,19 +18,20 @@ use crate::collect::small_file;
 const SHORTEST_TOKEN: usize = 16;
 
 /// Which callers may use the gate server.
-pub(super) enum Access {
+pub(super) enum AccessControl {
     Tokens(RwLock<Arc<Vec<SecretString>>>),
-    /// Callers with a certificate that the handshake has verified.
+    /// Only callers whose client certificate was verified in the TLS handshake are allowed.
     Certificate,
-    /// Programs on the same machine.
+    /// Only programs on the same machine are allowed, and they need no credentials.
     Loopback,
 }
 
-impl Access {
+impl AccessControl {
     /// Sets the tokens from a file with one on each line; `#` starts a comment.
-    pub(super) fn set_tokens(&self, text: &[u8]) -> Result<(), String> {
+    pub(super) fn set_tokens(&self, token_file_content: &[u8]) -> Result<(), String> {
         let Self::Tokens(tokens) = self else { return Ok(()) };
-        let text = small_file::text_of(text).map_err(|error| error.to_string())?;
+        let text =
+            small_file::read_text_from_reader(token_file_content).map_err(|error| error.to_string())?;
         let lines = text.lines().map(str::trim);
         let read: Vec<_> = lines
             .filter(|line| !line.is_empty() && !line.starts_with('#'))
@@ -62,7 +63,7 @@ impl Access {
         }
     }
 
-    fn authorize(&self, headers: &HeaderMap) -> Result<(), Problem> {
+    fn authorize(&self, headers: &HeaderMap) -> Result<(), HttpProblem> {
         match self {
             Self::Certificate => Ok(()),
             Self::Loopback => require_local_caller(headers),
@@ -73,7 +74,7 @@ impl Access {
                     scheme.eq_ignore_ascii_case("bearer").then_some(token.trim())
                 });
                 let Some(shown) = shown else {
-                    return Err(Problem::new(StatusCode::UNAUTHORIZED, "a token is needed")
+                    return Err(HttpProblem::new(StatusCode::UNAUTHORIZED, "a token is needed")
                         .with_hint("send -H \"Authorization: Bearer $TOKEN\""));
                 };
                 // Every token is compared, so that the duration reveals nothing about them.
@@ -83,15 +84,19 @@ impl Access {
                 if is_known.into() {
                     Ok(())
                 } else {
-                    Err(Problem::new(StatusCode::UNAUTHORIZED, "the token is not known"))
+                    Err(HttpProblem::new(
+                        StatusCode::UNAUTHORIZED,
+                        "the token is not known",
+                    ))
                 }
             }
         }
     }
 }
 
-/// Rejects requests from pages of other sites, also those whose name was made to resolve to this machine.
-fn require_local_caller(headers: &HeaderMap) -> Result<(), Problem> {
+/// Rejects a request that has an `Origin` header or a `Host` other than loopback. That keeps out web pages, also those
+/// that use DNS rebinding.
+fn require_local_caller(headers: &HeaderMap) -> Result<(), HttpProblem> {
     let host = headers.get(HOST).and_then(|value| value.to_str().ok());
     let is_local = host.is_some_and(|host| {
         let name = host.rsplit_once(':').map_or(host, |(name, _)| name);
@@ -105,16 +110,17 @@ fn require_local_caller(headers: &HeaderMap) -> Result<(), Problem> {
     if is_local && !headers.contains_key(ORIGIN) {
         return Ok(());
     }
-    Err(Problem::new(
+    Err(HttpProblem::new(
         StatusCode::FORBIDDEN,
         "without a token only programs on this machine may ask, by localhost",
     )
     .with_hint("start the server with --token-file FILE"))
 }
 
-/// Rejects callers who are not allowed.
+/// Middleware that answers 401 or 403 unless the caller has a known token or certificate, or is local if neither is
+/// required.
 pub(super) async fn reject_unauthorized(
-    State(access): State<Arc<Access>>,
+    State(access): State<Arc<AccessControl>>,
     request: Request,
     next: Next,
 ) -> Response {
@@ -137,7 +143,7 @@ mod tests {
 
     #[test]
     fn a_token_is_one_line_of_the_file() {
-        let access = Access::Tokens(RwLock::default());
+        let access = AccessControl::Tokens(RwLock::default());
         assert!(access.set_tokens(b"# none\n\n").is_err());
         assert!(access.set_tokens(b"short\n").is_err());
         assert!(access.set_tokens(&[0xff; 32]).is_err());

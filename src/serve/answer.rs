@@ -14,21 +14,21 @@ use http_body_util::channel::Channel;
 use serde::Serialize;
 use tokio::time::{Instant, timeout_at};
 
-use super::question::{Refusal, RefusalKind};
+use super::question::{ReportFailure, ReportFailureKind};
 use crate::render::Format;
 use crate::report::{Report, Verdict};
 
-/// The header with the verdict.
+/// The response header with the report's verdict: ready, blocked or unknown.
 pub(super) const VERDICT: HeaderName = HeaderName::from_static("x-kubectl-skew-verdict");
-/// The header with the exit code that the plugin would have.
+/// The response header with the exit code that `kubectl skew` would have for the same report.
 pub(super) const EXIT_CODE: HeaderName = HeaderName::from_static("x-kubectl-skew-exit-code");
 
-/// The default for Retry-After.
+/// The `Retry-After` of responses with the status 429 or 503, in seconds.
 const RETRY_SECONDS: u64 = 5;
 /// The size in bytes of the pieces in which a large response body is sent.
 const PIECE_SIZE: usize = 64 << 10;
 
-/// The HTTP status for a report: 200 if the gate passes, else 422. The verdict `unknown` passes only with
+/// The HTTP status for a report: 200 if it passes (exit code 0), else 422. The verdict `unknown` passes only with
 /// `allow-incomplete`.
 pub(super) fn http_status_for_report(report: &Report) -> StatusCode {
     let is_incomplete = report.verdict == Verdict::Unknown && !report.gate.allow_incomplete;
@@ -39,7 +39,7 @@ pub(super) fn http_status_for_report(report: &Report) -> StatusCode {
     }
 }
 
-/// The headers with verdict and exit code.
+/// The response headers for a report: its verdict, its exit code, and those that forbid caching and content sniffing.
 pub(super) fn http_headers_for_report(report: &Report) -> HeaderMap {
     HeaderMap::from_iter([
         (VERDICT, HeaderValue::from_static(report.verdict.name())),
@@ -66,7 +66,7 @@ pub(super) const fn media_type(format: Format) -> &'static str {
 }
 
 /// The format with the highest weight in `Accept`; the first one if several have that weight. The default is JSON.
-pub(super) fn accepted_format(headers: &HeaderMap) -> Format {
+pub(super) fn format_from_accept_header(headers: &HeaderMap) -> Format {
     let accept = headers.get(ACCEPT).and_then(|value| value.to_str().ok());
     let mut best = (0.0, Format::Json);
     for range in accept.unwrap_or_default().split(',') {
@@ -91,16 +91,16 @@ pub(super) fn accepted_format(headers: &HeaderMap) -> Format {
     best.1
 }
 
-/// A response that sends `bytes` as its body. A large body is aborted if the caller does not read it `within` this time.
-pub(super) fn response_with_deadline(bytes: Bytes, within: Duration) -> Response {
-    let length = bytes.len();
+/// A response with `content` as its body. A large body is aborted if the caller does not read it within `send_timeout`.
+pub(super) fn response_with_send_timeout(content: Bytes, send_timeout: Duration) -> Response {
+    let length = content.len();
     if length <= PIECE_SIZE {
-        return Response::new(Body::from(bytes));
+        return Response::new(Body::from(content));
     }
     let (mut sender, body) = Channel::<Bytes, io::Error>::new(1);
-    let deadline = Instant::now() + within;
+    let deadline = Instant::now() + send_timeout;
     tokio::spawn(async move {
-        let mut bytes = bytes;
+        let mut bytes = content;
         while bytes.has_remaining() {
             let piece = bytes.split_to(PIECE_SIZE.min(bytes.len()));
             match timeout_at(deadline, sender.send_data(piece)).await {
@@ -115,16 +115,16 @@ pub(super) fn response_with_deadline(bytes: Bytes, within: Duration) -> Response
     response
 }
 
-/// Why there is no report, with the HTTP status.
+/// An error response of the server: its HTTP status, the message, and a hint what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Problem {
+pub(super) struct HttpProblem {
     pub(super) status: StatusCode,
     pub(super) error: String,
     pub(super) hint: Option<String>,
     retry_seconds: Option<u64>,
 }
 
-impl Problem {
+impl HttpProblem {
     pub(super) fn new(status: StatusCode, error: impl Into<String>) -> Self {
         let is_temporary = matches!(
             status,
@@ -138,7 +138,7 @@ impl Problem {
         }
     }
 
-    /// A problem with the status 400, for an invalid request.
+    /// An error response with the HTTP status 400, for an invalid request.
     pub(super) fn bad_request(error: impl Into<String>) -> Self {
         Self::new(StatusCode::BAD_REQUEST, error)
     }
@@ -151,14 +151,14 @@ impl Problem {
     }
 }
 
-impl From<Refusal> for Problem {
-    fn from(refusal: Refusal) -> Self {
-        let Refusal { kind, error, hint } = refusal;
+impl From<ReportFailure> for HttpProblem {
+    fn from(refusal: ReportFailure) -> Self {
+        let ReportFailure { kind, error, hint } = refusal;
         let status = match kind {
-            RefusalKind::Request => StatusCode::BAD_REQUEST,
-            RefusalKind::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
-            RefusalKind::Cluster => StatusCode::SERVICE_UNAVAILABLE,
-            RefusalKind::Internal => StatusCode::INTERNAL_SERVER_ERROR,
+            ReportFailureKind::Request => StatusCode::BAD_REQUEST,
+            ReportFailureKind::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
+            ReportFailureKind::Cluster => StatusCode::SERVICE_UNAVAILABLE,
+            ReportFailureKind::Internal => StatusCode::INTERNAL_SERVER_ERROR,
         };
         Self {
             hint,
@@ -176,7 +176,7 @@ pub(super) struct ProblemBody<'a> {
     hint: Option<&'a str>,
 }
 
-impl IntoResponse for Problem {
+impl IntoResponse for HttpProblem {
     fn into_response(self) -> Response {
         let body = ProblemBody {
             error: &self.error,
@@ -214,7 +214,7 @@ mod tests {
             ("application/xml;q=0, text/html;q=0.1", Format::Html),
         ] {
             let headers = HeaderMap::from_iter([(ACCEPT, HeaderValue::from_static(accept))]);
-            assert_eq!(accepted_format(&headers), format, "{accept}");
+            assert_eq!(format_from_accept_header(&headers), format, "{accept}");
         }
     }
 }

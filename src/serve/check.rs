@@ -7,17 +7,17 @@ use axum::response::Response;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::answer::Problem;
-use super::gate::{AnswerForm, Gate};
+use super::answer::HttpProblem;
+use super::gate::{AnswerForm, GateServer};
 use super::request;
-use super::unseen::append_why_k0s_controllers_are_unseen;
+use super::unseen::append_why_k0s_controllers_are_missing;
 use crate::inventory::component::Component;
 use crate::render::sentences;
 use crate::report::{Evidence, Judgement, PathHop, Report, Verdict};
 
 /// The most bytes of a request body, which is enough for thousands of node names.
 const LONGEST_BODY: u64 = 1 << 20;
-/// The most hosts of kube-apiservers that the `reason` of an answer names.
+/// The most node names of kube-apiservers that are listed in the `reason` field of a response.
 const MOST_NAMED_HOSTS: usize = 9;
 
 #[derive(Deserialize, JsonSchema)]
@@ -53,24 +53,25 @@ struct Lagging<'a> {
     version: &'a str,
 }
 
-/// The first control plane upgrade, if the target takes more than one.
-fn first_of_several_upgrades(report: &Report) -> Option<&PathHop> {
+/// The first control plane upgrade on the way to the target version; `None` unless several are needed.
+fn first_control_plane_upgrade_if_several(report: &Report) -> Option<&PathHop> {
     let target = report.target.as_ref()?.hop()?;
     report.path.first().filter(|first| first.to < target)
 }
 
-/// Changes the verdict to blocked if the target needs more than one control plane upgrade. A report is ready if a plan
-/// leads to the target, but the caller of this endpoint gets no plan and would upgrade in one step.
+/// Changes the verdict to blocked if the target version needs more than one control plane upgrade. A report counts as
+/// ready if an upgrade plan leads to the target, but the caller of `/v1/kubernetes/check` gets no plan and would upgrade
+/// in one step.
 pub(super) fn block_verdict_if_minor_is_skipped(report: &mut Report) {
-    if first_of_several_upgrades(report).is_some() {
+    if first_control_plane_upgrade_if_several(report).is_some() {
         report.verdict = Verdict::Blocked;
         (report.gate.passed, report.gate.exit_code) = (false, 2);
     }
 }
 
-fn verdict_reason_line(report: &Judgement) -> String {
-    let verdict = sentences::verdict_with_causes(report);
-    let Some(PathHop { from, to, .. }) = first_of_several_upgrades(report) else {
+fn verdict_and_reasons_in_one_line(report: &Judgement) -> String {
+    let verdict = sentences::verdict_with_gate_failure_reasons(report);
+    let Some(PathHop { from, to, .. }) = first_control_plane_upgrade_if_several(report) else {
         return verdict;
     };
     let hosts: Vec<&str> = (report.control_plane.instances.iter())
@@ -87,7 +88,7 @@ fn verdict_reason_line(report: &Judgement) -> String {
 }
 
 /// The JSON body of `/v1/kubernetes/check` for a report.
-pub(super) fn response_body(report: &Judgement) -> Vec<u8> {
+pub(super) fn check_response_json(report: &Judgement) -> Vec<u8> {
     let evidence = report.findings.iter().map(|finding| &finding.evidence);
     let left_behind = evidence.filter(|it| matches!(it, Evidence::LeftBehind(_)));
     let lagging = report.lagging_kubelets.iter().map(|kubelet| Lagging {
@@ -97,7 +98,7 @@ pub(super) fn response_body(report: &Judgement) -> Vec<u8> {
     let answer = CheckAnswer {
         allowed: super::answer::http_status_for_report(report).is_success(),
         verdict: report.verdict.name(),
-        reason: append_why_k0s_controllers_are_unseen(&verdict_reason_line(report), report),
+        reason: append_why_k0s_controllers_are_missing(&verdict_and_reasons_in_one_line(report), report),
         lagging_kubelets: lagging.collect(),
         left_behind: left_behind.flat_map(Evidence::nodes).collect(),
         move_first: (report.path.last())
@@ -108,32 +109,32 @@ pub(super) fn response_body(report: &Judgement) -> Vec<u8> {
     bytes
 }
 
-/// `POST /v1/kubernetes/check`.
+/// Handles `POST /v1/kubernetes/check`: whether the nodes in the body may be upgraded to the version in the body.
 pub(super) async fn handle_check_request(
-    State(gate): State<Arc<Gate>>,
+    State(gate): State<Arc<GateServer>>,
     request: Request,
-) -> Result<Response, Problem> {
-    let mut pairs = request::query_pairs(request.uri().query())?;
+) -> Result<Response, HttpProblem> {
+    let mut pairs = request::parse_query_string(request.uri().query())?;
     if let Some((name, _)) = pairs
         .iter()
         .find(|(name, _)| matches!(name.as_str(), "target" | "rollout" | "output"))
     {
         return Err(
-            Problem::bad_request(format!("a check does not take the parameter {name}"))
+            HttpProblem::bad_request(format!("a check does not take the parameter {name}"))
                 .with_hint("the body is {\"version\": \"v1.37.0\", \"nodes\": [\"NAME\", …]}"),
         );
     }
     request::check_json_headers(request.headers(), LONGEST_BODY)?;
     let body = request::read_whole_body(request.into_body(), LONGEST_BODY, gate.options.body_within).await?;
     let CheckRequest { version, nodes } = serde_json::from_slice(&body).map_err(|error| {
-        Problem::bad_request(format!("invalid body: {error}")).with_hint(
+        HttpProblem::bad_request(format!("invalid body: {error}")).with_hint(
             "send {\"version\": \"v1.37.0\", \"nodes\": [\"NAME\", …]}, the version quoted: a number 1.40 reads as 1.4",
         )
     })?;
     pairs.push(("target".to_owned(), version));
     if let Some(nodes) = nodes {
         if nodes.is_empty() {
-            return Err(Problem::bad_request("nodes is empty")
+            return Err(HttpProblem::bad_request("nodes is empty")
                 .with_hint("leave it out if the rollout upgrades every node"));
         }
         if let Some(name) = nodes
@@ -141,7 +142,7 @@ pub(super) async fn handle_check_request(
             .find(|name| name.contains(',') || name.trim().is_empty())
         {
             let name = name.escape_debug();
-            return Err(Problem::bad_request(format!("invalid node name \"{name}\"")));
+            return Err(HttpProblem::bad_request(format!("invalid node name \"{name}\"")));
         }
         pairs.extend(nodes.into_iter().map(|name| ("rollout".to_owned(), name)));
     }

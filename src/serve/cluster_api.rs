@@ -17,10 +17,10 @@ use axum::routing::post;
 use serde::Deserialize;
 use serde_json::json;
 
-use super::answer::{Problem, http_status_for_report};
-use super::gate::{AnswerForm, Gate};
+use super::answer::{HttpProblem, http_status_for_report};
+use super::gate::{AnswerForm, GateServer};
 use super::request;
-use super::unseen::append_why_k0s_controllers_are_unseen;
+use super::unseen::append_why_k0s_controllers_are_missing;
 use crate::render::sentences;
 use crate::report::Judgement;
 
@@ -44,7 +44,7 @@ pub(super) const HOOKS: [Hook; 2] = [
         handler: "control-plane-skew",
     },
 ];
-/// How long Cluster API waits for an answer.
+/// How long Cluster API is told to wait for the response of a lifecycle hook.
 const TIMEOUT_SECONDS: u64 = 10;
 const RETRY_SECONDS: u32 = 30;
 /// The most bytes of a request body. The body contains the Cluster object, which etcd limits to less than this.
@@ -53,7 +53,7 @@ const LONGEST_BODY: u64 = 2 << 20;
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct HookRequest {
-    /// The settings of the `ExtensionConfig`: parameters, as in a query.
+    /// The `settings` of Cluster API's `ExtensionConfig`. They are treated like the query parameters of `/v1/gate`.
     settings: Option<BTreeMap<String, String>>,
     cluster: Cluster,
     to_kubernetes_version: String,
@@ -77,15 +77,15 @@ struct Hop {
     version: String,
 }
 
-pub(super) fn hook_path(Hook { name, handler }: Hook) -> String {
+pub(super) fn hook_url_path(Hook { name, handler }: Hook) -> String {
     format!("/{API_VERSION}/{}/{handler}", name.to_lowercase())
 }
 
-pub(super) fn routes() -> Router<Arc<Gate>> {
+pub(super) fn lifecycle_hook_routes() -> Router<Arc<GateServer>> {
     let mut router = Router::new().route(DISCOVERY, post(async || discovery_response()));
     for hook in HOOKS {
         let handler = move |State(gate), request| handle_hook(gate, hook.name, request);
-        router = router.route(&hook_path(hook), post(handler));
+        router = router.route(&hook_url_path(hook), post(handler));
     }
     router
 }
@@ -99,28 +99,32 @@ fn discovery_response() -> Response {
     ([(CONTENT_TYPE, "application/json")], body.to_string()).into_response()
 }
 
-async fn handle_hook(gate: Arc<Gate>, hook: &'static str, request: Request) -> Response {
+async fn handle_hook(gate: Arc<GateServer>, hook_name: &'static str, request: Request) -> Response {
     let within = Duration::from_secs(TIMEOUT_SECONDS - 2);
-    let body = match tokio::time::timeout(within, judge_hook_request(&gate, hook, request)).await {
+    let body = match tokio::time::timeout(within, judge_hook_request(&gate, hook_name, request)).await {
         Ok(Ok(response)) => return (StatusCode::OK, response).into_response(),
         Ok(Err(problem))
             if problem.status.is_client_error() && problem.status != StatusCode::TOO_MANY_REQUESTS =>
         {
             let hint = problem.hint.map_or_default(|hint| format!("; {hint}"));
-            hook_response_body(hook, "Failure", &(problem.error + &hint), 0)
+            hook_response_body(hook_name, "Failure", &(problem.error + &hint), 0)
         }
         Ok(Err(_)) | Err(_) => {
             let message = "the cluster cannot be judged now; see the log of kubectl-skew serve";
-            hook_response_body(hook, "Success", message, RETRY_SECONDS)
+            hook_response_body(hook_name, "Success", message, RETRY_SECONDS)
         }
     };
     ([(CONTENT_TYPE, "application/json")], body).into_response()
 }
 
-async fn judge_hook_request(gate: &Gate, hook: &'static str, request: Request) -> Result<Response, Problem> {
+async fn judge_hook_request(
+    gate: &GateServer,
+    hook_name: &'static str,
+    request: Request,
+) -> Result<Response, HttpProblem> {
     let body = request::read_whole_body(request.into_body(), LONGEST_BODY, gate.options.body_within).await?;
     let request: HookRequest = serde_json::from_slice(&body)
-        .map_err(|error| Problem::bad_request(format!("invalid body: {error}")))?;
+        .map_err(|error| HttpProblem::bad_request(format!("invalid body: {error}")))?;
     // Cluster API upgrades the workers between hops, and calls the second hook before each, so only the next one counts.
     let next = request.control_plane_upgrades.into_iter().flatten().next();
     let target = next.map_or(request.to_kubernetes_version, |hop| hop.version);
@@ -140,25 +144,34 @@ async fn judge_hook_request(gate: &Gate, hook: &'static str, request: Request) -
             )),
             _ => problem,
         })?;
-    gate.answer_for_live_cluster(asked, AnswerForm::Hook(hook)).await
+    gate.answer_for_live_cluster(asked, AnswerForm::Hook(hook_name))
+        .await
 }
 
-pub(super) fn response_body_for_report(hook: &str, report: &Judgement) -> Vec<u8> {
+pub(super) fn hook_response_body_for_report(hook_name: &str, report: &Judgement) -> Vec<u8> {
     let retry = if http_status_for_report(report).is_success() {
         0
     } else {
         RETRY_SECONDS
     };
     hook_response_body(
-        hook,
+        hook_name,
         "Success",
-        &append_why_k0s_controllers_are_unseen(&sentences::verdict_with_causes(report), report),
+        &append_why_k0s_controllers_are_missing(
+            &sentences::verdict_with_gate_failure_reasons(report),
+            report,
+        ),
         retry,
     )
 }
 
-fn hook_response_body(hook: &str, status: &str, message: &str, retry_seconds: u32) -> Vec<u8> {
-    let body = json!({"apiVersion": API_VERSION, "kind": format!("{hook}Response"), "status": status,
-                      "message": message, "retryAfterSeconds": retry_seconds});
+fn hook_response_body(
+    hook_name: &str,
+    success_or_failure: &str,
+    message: &str,
+    retry_after_seconds: u32,
+) -> Vec<u8> {
+    let body = json!({"apiVersion": API_VERSION, "kind": format!("{hook_name}Response"), "status": success_or_failure,
+                      "message": message, "retryAfterSeconds": retry_after_seconds});
     body.to_string().into_bytes()
 }

@@ -23,27 +23,27 @@ use tokio_rustls::TlsAcceptor;
 
 use crate::collect::connect::crypto_provider;
 
-/// The time limit for a handshake.
+/// The time limit for the TLS handshake of an incoming connection.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 const LONGEST_HEAD: usize = 64 << 10;
-/// The age at which a connection is asked to end. It is closed after the same time again.
+/// The age at which an HTTP connection is shut down gracefully. If it is still open at twice this age, it is dropped.
 const LIFETIME: Duration = Duration::from_secs(120);
 
-/// A listener with everything that its connections need.
-pub(super) struct Listening {
+/// A TCP listener with the routes, the TLS configuration and the limits for the HTTP connections that it accepts.
+pub(super) struct HttpListener {
     pub(super) listener: TcpListener,
     pub(super) router: Router,
     /// The TLS configuration; `None` for plain HTTP.
-    pub(super) tls: Option<Arc<Tls>>,
+    pub(super) tls: Option<Arc<ServerTls>>,
     pub(super) max_connections: u32,
     /// The time limit for the headers of a request. This limit also ends an idle connection.
     pub(super) header_timeout: Duration,
     pub(super) open: Gauge,
 }
 
-impl Listening {
+impl HttpListener {
     /// Accepts connections until `stop` is true, then waits until the last one has ended.
-    pub(super) async fn run(self, mut stop: watch::Receiver<bool>) {
+    pub(super) async fn accept_until_stopped(self, mut stop: watch::Receiver<bool>) {
         let Self {
             listener,
             router,
@@ -82,7 +82,7 @@ impl Listening {
 async fn handshake_and_serve(
     stream: TcpStream,
     router: Router,
-    tls: Option<&Tls>,
+    tls: Option<&ServerTls>,
     header_timeout: Duration,
     stop: watch::Receiver<bool>,
 ) {
@@ -90,7 +90,9 @@ async fn handshake_and_serve(
     let Some(tls) = tls else {
         return serve_http(stream, router, header_timeout, stop).await;
     };
-    let Some(config) = tls.config() else { return };
+    let Some(config) = tls.config_for_next_handshake() else {
+        return;
+    };
     // A failed handshake is reported to the peer by a TLS alert, and is not logged.
     if let Ok(Ok(stream)) = timeout(HANDSHAKE_TIMEOUT, TlsAcceptor::from(config).accept(stream)).await {
         serve_http(stream, router, header_timeout, stop).await;
@@ -118,7 +120,7 @@ where
 
 /// The certificate, its key, and the authorities of client certificates. All can be replaced while the server runs.
 #[derive(Default)]
-pub(super) struct Tls {
+pub(super) struct ServerTls {
     parts: Mutex<TlsState>,
 }
 
@@ -130,14 +132,14 @@ struct TlsState {
     config: Option<Arc<ServerConfig>>,
 }
 
-impl Tls {
+impl ServerTls {
     /// The configuration for the next handshake; `None` if the handshake must be refused.
-    fn config(&self) -> Option<Arc<ServerConfig>> {
+    fn config_for_next_handshake(&self) -> Option<Arc<ServerConfig>> {
         let parts = self.parts.lock().unwrap_or_else(PoisonError::into_inner);
         parts.config.clone().filter(|_| !parts.admits_nobody)
     }
 
-    /// Refuses every handshake until authorities are set again.
+    /// Refuses every TLS handshake until a client CA is set again.
     pub(super) fn revoke_client_authorities(&self) {
         self.parts
             .lock()
@@ -145,32 +147,33 @@ impl Tls {
             .admits_nobody = true;
     }
 
-    /// Sets the certificate chain and its key, PEM.
-    pub(super) fn set_certificate(&self, chain: &[u8], key: &[u8]) -> Result<(), String> {
-        let chain = parse_certificates(chain)?;
-        let key = PrivateKeyDer::from_pem_slice(key).map_err(|error| format!("no key: {error}"))?;
+    /// Replaces the server's certificate chain and private key, both given in PEM.
+    pub(super) fn set_certificate(&self, chain_pem: &[u8], key_pem: &[u8]) -> Result<(), String> {
+        let chain = parse_certificates(chain_pem)?;
+        let key = PrivateKeyDer::from_pem_slice(key_pem).map_err(|error| format!("no key: {error}"))?;
         let certified =
             CertifiedKey::from_der(chain, key, &crypto_provider()).map_err(|error| error.to_string())?;
-        self.update_config(|parts| parts.certified = Some(Arc::new(certified)))
+        self.apply_change_and_rebuild_config(|parts| parts.certified = Some(Arc::new(certified)))
     }
 
-    /// Requires client certificates from these authorities, PEM.
-    pub(super) fn set_client_authorities(&self, authorities: &[u8]) -> Result<(), String> {
+    /// Requires callers to present a client certificate that is signed by one of the CAs in `ca_pem`.
+    pub(super) fn set_client_authorities(&self, ca_pem: &[u8]) -> Result<(), String> {
         let mut roots = RootCertStore::empty();
-        for authority in parse_certificates(authorities)? {
+        for authority in parse_certificates(ca_pem)? {
             roots.add(authority).map_err(|error| error.to_string())?;
         }
         let provider = Arc::new(crypto_provider());
         let client_verifier = WebPkiClientVerifier::builder_with_provider(Arc::new(roots), provider)
             .build()
             .map_err(|error| error.to_string())?;
-        self.update_config(|parts| {
+        self.apply_change_and_rebuild_config(|parts| {
             (parts.client_verifier, parts.admits_nobody) = (Some(client_verifier), false);
         })
     }
 
-    /// Applies a change and builds a new TLS configuration. The new configuration does not resume earlier sessions.
-    fn update_config(&self, change: impl FnOnce(&mut TlsState)) -> Result<(), String> {
+    /// Applies `change` to the server's certificate or client CAs, and builds a new TLS configuration. The new configuration
+    /// does not resume earlier sessions.
+    fn apply_change_and_rebuild_config(&self, change: impl FnOnce(&mut TlsState)) -> Result<(), String> {
         let mut parts = self.parts.lock().unwrap_or_else(PoisonError::into_inner);
         change(&mut parts);
         let Some(certified) = &parts.certified else {

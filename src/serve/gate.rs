@@ -13,78 +13,83 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::timeout;
 
 use super::answer::{
-    Problem, accepted_format, http_headers_for_report, http_status_for_report, media_type,
-    response_with_deadline,
+    HttpProblem, format_from_accept_header, http_headers_for_report, http_status_for_report, media_type,
+    response_with_send_timeout,
 };
-use super::inventories::{Inventories, Inventory};
+use super::inventories::{CachedSnapshot, ClusterCache};
 use super::options::ServeOptions;
-use super::probes::Metrics;
-use super::question::{Program, Question, Refusal};
+use super::probes::ServerMetrics;
+use super::question::{CliCallbacks, ReportFailure, ReportRequest};
 use super::{check, cluster_api, request};
 use crate::judge::Snapshot;
 use crate::render::Format;
-use crate::typed_words::duration;
+use crate::typed_words::parse_duration_up_to_a_year;
 
-/// How long a request waits for a free judgement slot before it is answered with 429.
+/// How long a request waits while `--max-judgements` other reports are being computed, before it is answered with 429.
 const SLOT_TIMEOUT: Duration = Duration::from_secs(1);
 /// The most answers that are cached; [`CACHED_BYTES`] limits their total size. Callers often repeat a request, and for a
 /// large cluster a cached answer takes a small fraction of the time.
 const CACHED_ANSWERS: usize = 32;
 const CACHED_BYTES: usize = 16 << 20;
 
-/// The state that all requests share.
-pub(super) struct Gate {
-    pub(super) program: Arc<Program>,
+/// The state that all requests to `kubectl-skew serve` share: options, caches, metrics and concurrency limits.
+pub(super) struct GateServer {
+    pub(super) program: Arc<CliCallbacks>,
     pub(super) options: ServeOptions,
-    pub(super) metrics: Arc<Metrics>,
-    inventories: Inventories,
-    answers: Mutex<VecDeque<(AnswerKey, Answer)>>,
-    /// Limits the concurrent judgements of live clusters. Dumps have their own limit, so that neither kind blocks the
-    /// other.
+    pub(super) metrics: Arc<ServerMetrics>,
+    inventories: ClusterCache,
+    answers: Mutex<VecDeque<(AnswerKey, RenderedAnswer)>>,
+    /// Limits how many reports on live clusters are computed at a time. Posted dumps have their own limit, so that neither
+    /// kind blocks the other.
     live: Arc<Semaphore>,
     dumps: Arc<Semaphore>,
 }
 
-/// The key of a cached answer.
+/// The key of a cached response: which state of the cluster was checked, and with which request.
 #[derive(PartialEq, Eq)]
 struct AnswerKey {
-    /// The number of the cluster state that was judged.
+    /// The [`CachedSnapshot::number`] of the cluster snapshot that was checked, which changes whenever the cluster does.
     inventory: u64,
-    /// The answer form, options and style of the request, as text.
+    /// The requested kind of response, check options and output style, as `Debug` text.
     request: String,
 }
 
 /// The status, headers and body of a response, in the form that is cached.
 #[derive(Clone)]
-struct Answer {
+struct RenderedAnswer {
     status: StatusCode,
     headers: HeaderMap,
     bytes: Bytes,
 }
 
-/// A parsed request.
+/// The query parameters of an HTTP request, parsed: what to check, in which kubeconfig context, and how old the data may
+/// be.
 pub(super) struct ParsedRequest {
-    pub(super) question: Question,
+    pub(super) question: ReportRequest,
     pub(super) context: Option<String>,
     pub(super) max_age: Duration,
 }
 
-/// The form of the answer.
+/// Which kind of response body a request gets: a report, or the short answer of another endpoint.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum AnswerForm {
     Report(Format),
-    /// The answer of `/v1/kubernetes/check`.
+    /// The short JSON response of `/v1/kubernetes/check`, which says whether an upgrade is allowed.
     Check,
-    /// The answer to this hook of Cluster API.
+    /// The response to the Cluster API lifecycle hook of this name.
     Hook(&'static str),
 }
 
-impl Gate {
-    pub(super) fn new(program: Arc<Program>, options: ServeOptions, metrics: Arc<Metrics>) -> Self {
+impl GateServer {
+    pub(super) fn new(
+        program: Arc<CliCallbacks>,
+        options: ServeOptions,
+        metrics: Arc<ServerMetrics>,
+    ) -> Self {
         Self {
             live: Arc::new(Semaphore::new(options.max_judging)),
             dumps: Arc::new(Semaphore::new(options.max_judging)),
-            inventories: Inventories::new(Arc::clone(&program), Arc::clone(&metrics)),
+            inventories: ClusterCache::new(Arc::clone(&program), Arc::clone(&metrics)),
             answers: Mutex::default(),
             program,
             options,
@@ -93,21 +98,25 @@ impl Gate {
     }
 
     /// Parses the query parameters of a request, and checks that its context is allowed.
-    pub(super) fn parse_request(&self, mut pairs: Vec<(String, String)>) -> Result<ParsedRequest, Problem> {
-        let context = request::take_parameter(&mut pairs, "context");
+    pub(super) fn parse_request(
+        &self,
+        mut query_parameters: Vec<(String, String)>,
+    ) -> Result<ParsedRequest, HttpProblem> {
+        let context = request::remove_query_parameter(&mut query_parameters, "context");
         if let Some(name) = &context
             && !self.options.contexts.contains(name)
         {
-            return Err(Problem::new(StatusCode::NOT_FOUND, "unknown cluster")
+            return Err(HttpProblem::new(StatusCode::NOT_FOUND, "unknown cluster")
                 .with_hint("start the server with --allow-context NAME for each context"));
         }
-        let max_age = match request::take_parameter(&mut pairs, "maxAge") {
+        let max_age = match request::remove_query_parameter(&mut query_parameters, "maxAge") {
             None => self.options.max_age,
-            Some(text) => {
-                duration(&text).map_err(|error| Problem::bad_request(format!("maxAge: {error}")))?
-            }
+            Some(text) => parse_duration_up_to_a_year(&text)
+                .map_err(|error| HttpProblem::bad_request(format!("maxAge: {error}")))?,
         };
-        let question = self.program.parse_question(&pairs, context.as_deref())?;
+        let question = self
+            .program
+            .parse_report_request(&query_parameters, context.as_deref())?;
         Ok(ParsedRequest {
             question,
             context,
@@ -115,22 +124,28 @@ impl Gate {
         })
     }
 
-    /// The answer for a live cluster.
+    /// Checks the live cluster that the request selects, and returns the response. The cluster and the response may come
+    /// from a cache.
     pub(super) async fn answer_for_live_cluster(
         &self,
-        asked: ParsedRequest,
-        shape: AnswerForm,
-    ) -> Result<Response, Problem> {
+        parsed_request: ParsedRequest,
+        answer_form: AnswerForm,
+    ) -> Result<Response, HttpProblem> {
         let within = self.options.answer_within;
         let inventory = self
             .inventories
-            .get_or_read(&asked.question, asked.context.as_deref(), asked.max_age, within)
+            .get_cached_or_read_cluster(
+                &parsed_request.question,
+                parsed_request.context.as_deref(),
+                parsed_request.max_age,
+                within,
+            )
             .await?;
         let key = AnswerKey {
             inventory: inventory.number,
             request: format!(
-                "{shape:?} {:?} {:?}",
-                asked.question.options, asked.question.style
+                "{answer_form:?} {:?} {:?}",
+                parsed_request.question.options, parsed_request.question.style
             ),
         };
         let mut permit = None;
@@ -138,17 +153,17 @@ impl Gate {
         let answer = loop {
             match (self.cached_answer(&key), permit.take()) {
                 (Some(answer), _) => break answer,
-                (None, None) => permit = Some(wait_for_slot(&self.live).await?),
+                (None, None) => permit = Some(acquire_judgement_permit(&self.live).await?),
                 (None, Some(permit)) => {
                     let answer = self
-                        .judge_in_background(permit, &inventory, asked.question, shape)
+                        .judge_in_background(permit, &inventory, parsed_request.question, answer_form)
                         .await?;
                     self.cache_answer(key, &answer);
                     break answer;
                 }
             }
         };
-        self.metrics.count_judgement(&answer.headers);
+        self.metrics.count_verdict_in_response_headers(&answer.headers);
         let mut response = self.build_response(answer);
         let age = HeaderValue::from(inventory.as_of.elapsed().as_secs());
         response.headers_mut().insert(AGE, age);
@@ -157,67 +172,67 @@ impl Gate {
 
     async fn judge_in_background(
         &self,
-        permit: OwnedSemaphorePermit,
-        inventory: &Inventory,
-        question: Question,
-        shape: AnswerForm,
-    ) -> Result<Answer, Problem> {
+        concurrency_permit: OwnedSemaphorePermit,
+        inventory: &CachedSnapshot,
+        question: ReportRequest,
+        answer_form: AnswerForm,
+    ) -> Result<RenderedAnswer, HttpProblem> {
         let inventory = inventory.clone();
         let job = tokio::task::spawn_blocking(move || {
-            let _permit = permit;
-            judge_and_render(Snapshot::clone(&inventory.cluster), &question, shape)
+            let _permit = concurrency_permit;
+            judge_and_render(Snapshot::clone(&inventory.cluster), &question, answer_form)
         });
         self.wait_for_judgement(job).await
     }
 
-    /// The answer for a dump.
+    /// Checks the cluster dump in the request body, and returns the report as the response.
     async fn answer_for_dump(
         &self,
-        asked: ParsedRequest,
+        parsed_request: ParsedRequest,
         format: Format,
         request: Request,
-    ) -> Result<Response, Problem> {
+    ) -> Result<Response, HttpProblem> {
         let (limit, within) = (self.options.max_body, self.options.body_within);
         request::check_dump_headers(request.headers(), limit)?;
-        let permit = wait_for_slot(&self.dumps).await?;
-        let (reader, feeding) = request::stream_body(request.into_body(), limit, within);
+        let permit = acquire_judgement_permit(&self.dumps).await?;
+        let (reader, feeding) = request::body_reader_and_feeding_task(request.into_body(), limit, within);
         let job = tokio::task::spawn_blocking(move || {
             let _permit = permit;
-            let cluster = asked.question.read_dump(Box::new(reader))?;
-            judge_and_render(cluster, &asked.question, AnswerForm::Report(format))
+            let cluster = parsed_request.question.read_dump(Box::new(reader))?;
+            judge_and_render(cluster, &parsed_request.question, AnswerForm::Report(format))
         });
         feeding.await?;
         let answer = self.wait_for_judgement(job).await?;
-        self.metrics.count_judgement(&answer.headers);
+        self.metrics.count_verdict_in_response_headers(&answer.headers);
         Ok(self.build_response(answer))
     }
 
-    /// The result of a job, or an error if it takes too long.
+    /// Waits for the background task that computes a report; an error if it takes longer than `--answer-timeout`.
     async fn wait_for_judgement(
         &self,
-        job: tokio::task::JoinHandle<Result<Answer, Refusal>>,
-    ) -> Result<Answer, Problem> {
+        job: tokio::task::JoinHandle<Result<RenderedAnswer, ReportFailure>>,
+    ) -> Result<RenderedAnswer, HttpProblem> {
         match timeout(self.options.answer_within, job).await {
             Ok(Ok(outcome)) => Ok(outcome?),
-            Ok(Err(_)) => Err(Problem::new(
+            Ok(Err(_)) => Err(HttpProblem::new(
                 StatusCode::INTERNAL_SERVER_ERROR,
                 "the judgement did not end",
             )),
-            Err(_) => Err(Problem::new(
+            Err(_) => Err(HttpProblem::new(
                 StatusCode::SERVICE_UNAVAILABLE,
                 format!("no judgement within {} s", self.options.answer_within.as_secs()),
             )),
         }
     }
 
-    fn build_response(&self, answer: Answer) -> Response {
-        let mut response = response_with_deadline(answer.bytes, self.options.answer_within);
+    fn build_response(&self, answer: RenderedAnswer) -> Response {
+        let mut response = response_with_send_timeout(answer.bytes, self.options.answer_within);
         *response.status_mut() = answer.status;
         response.headers_mut().extend(answer.headers);
         response
     }
 
-    fn cached_answer(&self, key: &AnswerKey) -> Option<Answer> {
+    fn cached_answer(&self, key: &AnswerKey) -> Option<RenderedAnswer> {
         let answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         answers
             .iter()
@@ -225,7 +240,7 @@ impl Gate {
             .map(|(_, answer)| answer.clone())
     }
 
-    fn cache_answer(&self, key: AnswerKey, answer: &Answer) {
+    fn cache_answer(&self, key: AnswerKey, answer: &RenderedAnswer) {
         let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         answers.push_front((key, answer.clone()));
         let mut bytes = 0;
@@ -237,70 +252,74 @@ impl Gate {
     }
 }
 
-/// Waits until fewer than `--max-judgements` are running, or returns 429.
-async fn wait_for_slot(turns: &Arc<Semaphore>) -> Result<OwnedSemaphorePermit, Problem> {
-    match timeout(SLOT_TIMEOUT, Arc::clone(turns).acquire_owned()).await {
+/// Waits until fewer than `--max-judgements` reports are being computed. If that takes too long, the error is a 429.
+async fn acquire_judgement_permit(permits: &Arc<Semaphore>) -> Result<OwnedSemaphorePermit, HttpProblem> {
+    match timeout(SLOT_TIMEOUT, Arc::clone(permits).acquire_owned()).await {
         Ok(Ok(permit)) => Ok(permit),
-        Ok(Err(_)) | Err(_) => Err(Problem::new(
+        Ok(Err(_)) | Err(_) => Err(HttpProblem::new(
             StatusCode::TOO_MANY_REQUESTS,
             "too many judgements are running",
         )),
     }
 }
 
-fn judge_and_render(cluster: Snapshot, question: &Question, shape: AnswerForm) -> Result<Answer, Refusal> {
+fn judge_and_render(
+    cluster: Snapshot,
+    question: &ReportRequest,
+    answer_form: AnswerForm,
+) -> Result<RenderedAnswer, ReportFailure> {
     let mut report = question.judge(cluster)?;
-    if matches!(shape, AnswerForm::Check) {
+    if matches!(answer_form, AnswerForm::Check) {
         check::block_verdict_if_minor_is_skipped(&mut report.report);
     }
     let json = |bytes| (report.masker.mask_report(bytes), media_type(Format::Json));
-    let (bytes, kind) = match shape {
+    let (bytes, kind) = match answer_form {
         AnswerForm::Report(format) => (question.render(&report, format)?, media_type(format)),
-        AnswerForm::Check => json(check::response_body(&report)),
-        AnswerForm::Hook(hook) => json(cluster_api::response_body_for_report(hook, &report)),
+        AnswerForm::Check => json(check::check_response_json(&report)),
+        AnswerForm::Hook(hook) => json(cluster_api::hook_response_body_for_report(hook, &report)),
     };
     let mut headers = http_headers_for_report(&report);
     headers.insert(CONTENT_TYPE, HeaderValue::from_static(kind));
-    Ok(Answer {
+    Ok(RenderedAnswer {
         status: http_status_for_report(&report),
         headers,
         bytes: bytes.into(),
     })
 }
 
-/// `GET /v1/gate`.
+/// Handles `GET /v1/gate`: returns the report for a live cluster.
 pub(super) async fn handle_live_cluster_request(
-    State(gate): State<Arc<Gate>>,
+    State(gate): State<Arc<GateServer>>,
     request: Request,
-) -> Result<Response, Problem> {
-    let asked = gate.parse_request(request::query_pairs(request.uri().query())?)?;
+) -> Result<Response, HttpProblem> {
+    let asked = gate.parse_request(request::parse_query_string(request.uri().query())?)?;
     let format = asked
         .question
         .format
-        .unwrap_or_else(|| accepted_format(request.headers()));
+        .unwrap_or_else(|| format_from_accept_header(request.headers()));
     gate.answer_for_live_cluster(asked, AnswerForm::Report(format))
         .await
 }
 
-/// `POST /v1/gate`.
+/// Handles `POST /v1/gate`: returns the report for the cluster dump in the body.
 pub(super) async fn handle_dump_request(
-    State(gate): State<Arc<Gate>>,
+    State(gate): State<Arc<GateServer>>,
     request: Request,
-) -> Result<Response, Problem> {
-    let pairs = request::query_pairs(request.uri().query())?;
+) -> Result<Response, HttpProblem> {
+    let pairs = request::parse_query_string(request.uri().query())?;
     if let Some((name, _)) = pairs
         .iter()
         .find(|(name, _)| name == "context" || name == "maxAge")
     {
-        return Err(
-            Problem::bad_request(format!("{name} is for a live cluster, and the body is a dump"))
-                .with_hint("leave it out, or use GET"),
-        );
+        return Err(HttpProblem::bad_request(format!(
+            "{name} is for a live cluster, and the body is a dump"
+        ))
+        .with_hint("leave it out, or use GET"));
     }
     let asked = gate.parse_request(pairs)?;
     let format = asked
         .question
         .format
-        .unwrap_or_else(|| accepted_format(request.headers()));
+        .unwrap_or_else(|| format_from_accept_header(request.headers()));
     gate.answer_for_dump(asked, format, request).await
 }

@@ -28,5 +28,5 @@ mod server;
 pub(crate) mod unseen;
 
 pub(crate) use options::{ServeOptions, TlsFiles};
-pub(crate) use probes::{Probed, Probes, encode_registry, new_registry};
+pub(crate) use probes::{ProbeServer, ProbeSource, encode_as_openmetrics, new_metrics_registry};
 pub(crate) use server::{serve, wait_for_stop_signal};

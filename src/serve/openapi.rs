@@ -10,8 +10,8 @@ use super::cluster_api::{self, DISCOVERY, HOOKS};
 use super::request::DUMP_TYPES;
 use crate::render::Format;
 
-/// A flag that a query may set.
-pub(crate) struct Parameter {
+/// A command-line flag that an HTTP request may set as a query parameter.
+pub(crate) struct QueryFlag {
     pub(crate) name: String,
     pub(crate) description: String,
     /// The values that the flag accepts. Empty if it takes any text.
@@ -34,7 +34,7 @@ const ERROR_RESPONSES: [(&str, &str); 9] = [
     ("503", "The cluster cannot be read now; see Retry-After"),
 ];
 
-/// The parameters for a live cluster that are not flags.
+/// The names and descriptions of the query parameters that only apply to a live cluster, and have no command-line flag.
 const LIVE_PARAMETERS: [(&str, &str); 2] = [
     (
         "context",
@@ -47,13 +47,15 @@ const LIVE_PARAMETERS: [(&str, &str); 2] = [
 ];
 
 /// The `OpenAPI` document of the gate server, in YAML.
-pub(crate) fn document(flags: &[Parameter]) -> String {
+pub(crate) fn openapi_document_yaml(flags: &[QueryFlag]) -> String {
     let mut parameters: Map<String, Value> = flags
         .iter()
-        .map(|flag| query_parameter(&flag.name, &flag.description, &flag_schema(flag)))
+        .map(|flag| name_and_openapi_query_parameter(&flag.name, &flag.description, &flag_schema(flag)))
         .collect();
-    parameters
-        .extend(LIVE_PARAMETERS.map(|(name, text)| query_parameter(name, text, &json!({"type": "string"}))));
+    parameters.extend(
+        LIVE_PARAMETERS
+            .map(|(name, text)| name_and_openapi_query_parameter(name, text, &json!({"type": "string"}))),
+    );
     let operation = |id: &str, summary: &str, answer: &str, without: &[&str]| {
         let names = parameters.keys().filter(|name| !without.contains(&name.as_str()));
         let codes = ERROR_RESPONSES
@@ -77,14 +79,15 @@ pub(crate) fn document(flags: &[Parameter]) -> String {
         "Check",
         &["target", "rollout", "output"],
     );
-    check["requestBody"] = json!({"required": true, "content": json_content("CheckRequest")});
+    check["requestBody"] =
+        json!({"required": true, "content": json_content_referring_to_schema("CheckRequest")});
     let mut paths = json!({
         "/v1/gate": {"get": operation("judgeCluster", "Check a live cluster", "Report", &[]), "post": dump},
         "/v1/kubernetes/check": {"post": check},
-        DISCOVERY: hook_operation("Discovery"),
+        DISCOVERY: cluster_api_hook_path_item("Discovery"),
     });
     for handler in HOOKS {
-        paths[cluster_api::hook_path(handler)] = hook_operation(handler.name);
+        paths[cluster_api::hook_url_path(handler)] = cluster_api_hook_path_item(handler.name);
     }
     let document = json!({
         "openapi": "3.1.0",
@@ -94,9 +97,9 @@ pub(crate) fn document(flags: &[Parameter]) -> String {
         "components": {
             "securitySchemes": {"token": {"type": "http", "scheme": "bearer"}},
             "parameters": parameters,
-            "responses": responses(),
-            "schemas": {"CheckRequest": schema::<CheckRequest>(), "CheckAnswer": schema::<CheckAnswer<'_>>(),
-                        "Problem": schema::<ProblemBody<'_>>()},
+            "responses": openapi_responses_section(),
+            "schemas": {"CheckRequest": inlined_json_schema::<CheckRequest>(), "CheckAnswer": inlined_json_schema::<CheckAnswer<'_>>(),
+                        "Problem": inlined_json_schema::<ProblemBody<'_>>()},
         },
     });
     let yaml = serde_saphyr::to_string(&document).expect("JSON values are YAML");
@@ -105,7 +108,7 @@ pub(crate) fn document(flags: &[Parameter]) -> String {
     )
 }
 
-fn responses() -> Value {
+fn openapi_responses_section() -> Value {
     let headers = json!({
         VERDICT.as_str(): {"schema": {"type": "string", "enum": ["ready", "blocked", "unknown"]}},
         EXIT_CODE.as_str(): {"schema": {"type": "integer", "enum": [0, 2]}},
@@ -115,7 +118,7 @@ fn responses() -> Value {
     let problems = ERROR_RESPONSES.map(|(code, text)| {
         (
             code,
-            json!({"description": text, "content": json_content("Problem")}),
+            json!({"description": text, "content": json_content_referring_to_schema("Problem")}),
         )
     });
     let answers = [
@@ -123,26 +126,26 @@ fn responses() -> Value {
             "Report",
             judged(content_without_schema(Format::ALL.map(media_type))),
         ),
-        ("Check", judged(json_content("CheckAnswer"))),
+        ("Check", judged(json_content_referring_to_schema("CheckAnswer"))),
     ];
     problems.into_iter().chain(answers).collect()
 }
 
-fn hook_operation(name: &str) -> Value {
+fn cluster_api_hook_path_item(hook_name: &str) -> Value {
     let content = content_without_schema(["application/json"]);
-    json!({"post": {"operationId": name, "summary": format!("The {name} hook of Cluster API"),
+    json!({"post": {"operationId": hook_name, "summary": format!("The {hook_name} hook of Cluster API"),
                     "requestBody": {"content": content},
-                    "responses": {"200": {"description": format!("{name}Response"), "content": content}}}})
+                    "responses": {"200": {"description": format!("{hook_name}Response"), "content": content}}}})
 }
 
-fn query_parameter(name: &str, description: &str, schema: &Value) -> (String, Value) {
+fn name_and_openapi_query_parameter(name: &str, description: &str, schema: &Value) -> (String, Value) {
     (
         name.to_owned(),
         json!({"name": name, "in": "query", "description": description, "schema": schema}),
     )
 }
 
-fn flag_schema(flag: &Parameter) -> Value {
+fn flag_schema(flag: &QueryFlag) -> Value {
     match flag.values.first().map(String::as_str) {
         Some("true") => json!({"type": "boolean"}),
         Some(_) => json!({"type": "string", "enum": flag.values}),
@@ -151,7 +154,7 @@ fn flag_schema(flag: &Parameter) -> Value {
     }
 }
 
-fn schema<T: JsonSchema>() -> Value {
+fn inlined_json_schema<T: JsonSchema>() -> Value {
     let settings = SchemaSettings::draft2020_12().with(|settings| settings.inline_subschemas = true);
     settings.into_generator().subschema_for::<T>().into()
 }
@@ -160,8 +163,8 @@ fn component_reference(section: &str, name: &str) -> Value {
     json!({"$ref": format!("#/components/{section}/{name}")})
 }
 
-fn json_content(schema: &str) -> Value {
-    json!({"application/json": {"schema": component_reference("schemas", schema)}})
+fn json_content_referring_to_schema(schema_name: &str) -> Value {
+    json!({"application/json": {"schema": component_reference("schemas", schema_name)}})
 }
 
 fn content_without_schema(media_types: impl IntoIterator<Item = &'static str>) -> Value {

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 #[derive(Clone, Debug)]
 pub(crate) struct ServeOptions {
-    /// The address of the gate.
+    /// `--listen`: the address on which the server accepts check requests.
     pub(crate) listen: SocketAddr,
     /// The address of `/healthz`, `/readyz` and `/metrics`.
     pub(crate) probes: SocketAddr,
@@ -15,16 +15,18 @@ pub(crate) struct ServeOptions {
     pub(crate) client_ca: Option<PathBuf>,
     /// The file with accepted tokens, one on each line.
     pub(crate) tokens: Option<PathBuf>,
-    /// Contexts that a request may select.
+    /// The kubeconfig contexts that an HTTP request may select.
     pub(crate) contexts: Vec<String>,
-    /// The highest accepted age of the data of a live cluster.
+    /// `--max-age`: how old the cached data of a live cluster may be when it is used for a response, unless the request sets
+    /// `maxAge`.
     pub(crate) max_age: Duration,
     pub(crate) max_body: u64,
-    /// The most judgements that run at the same time, for live clusters and for dumps each.
+    /// `--max-judgements`: the most reports that are computed at a time. Live clusters and posted dumps each have this
+    /// limit.
     pub(crate) max_judging: usize,
-    /// The time limit for receiving a body.
+    /// `--body-timeout`: the time limit for receiving the body of a request.
     pub(crate) body_within: Duration,
-    /// The time limit for an answer, from the end of the body.
+    /// `--answer-timeout`: the time limit for computing a response, counted from the end of the request body.
     pub(crate) answer_within: Duration,
     /// How long running requests may continue after SIGTERM.
     pub(crate) drain_within: Duration,
@@ -36,10 +38,10 @@ pub(crate) struct TlsFiles {
     pub(crate) key: PathBuf,
 }
 
-/// Why the options are rejected.
+/// Why the flags of `kubectl-skew serve` are rejected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum OptionsError {
-    /// The server would be open to everybody.
+    /// The server would listen on this address, which is not loopback, without authenticating callers.
     #[error("--listen {0} is not loopback, and callers are not authenticated")]
     Open(SocketAddr),
     /// Client certificates need TLS.

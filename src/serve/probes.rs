@@ -25,7 +25,7 @@ use tokio::net::TcpListener;
 use tokio::sync::watch;
 
 use super::answer::VERDICT;
-use super::connection::Listening;
+use super::connection::HttpListener;
 
 const MEDIA_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 /// The most connections to the probes' port. This port needs no credentials, so idle connections must not keep the
@@ -33,29 +33,29 @@ const MEDIA_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=u
 const MAX_CONNECTIONS: u32 = 256;
 const HEADER_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// What the probes report: the state of the gate or of the agent.
-pub(crate) trait Probed: Send + Sync {
+/// The source of the answers to `/readyz` and `/metrics`. The server and the agent each implement it.
+pub(crate) trait ProbeSource: Send + Sync {
     fn is_ready(&self) -> bool;
     /// The body of `/metrics`.
     fn metrics(&self) -> String;
 }
 
-pub(crate) struct Probes {
-    listening: Listening,
+pub(crate) struct ProbeServer {
+    listening: HttpListener,
     address: SocketAddr,
 }
 
-impl Probes {
-    pub(crate) async fn bind(address: SocketAddr, probed: Arc<dyn Probed>) -> io::Result<Self> {
+impl ProbeServer {
+    pub(crate) async fn bind(address: SocketAddr, source: Arc<dyn ProbeSource>) -> io::Result<Self> {
         let listener = TcpListener::bind(address).await?;
         let router = Router::new()
             .route("/healthz", get(async || "ok\n"))
             .route("/readyz", get(readyz))
             .route("/metrics", get(metrics))
-            .with_state(probed);
+            .with_state(source);
         Ok(Self {
             address: listener.local_addr()?,
-            listening: Listening {
+            listening: HttpListener {
                 listener,
                 router,
                 tls: None,
@@ -70,14 +70,14 @@ impl Probes {
         self.address
     }
 
-    /// Answers until the program ends.
+    /// Serves `/healthz`, `/readyz` and `/metrics` until the program ends.
     pub(crate) async fn run(self) {
         let (_never, stopped) = watch::channel(false);
-        self.listening.run(stopped).await;
+        self.listening.accept_until_stopped(stopped).await;
     }
 }
 
-async fn readyz(State(probed): State<Arc<dyn Probed>>) -> impl IntoResponse {
+async fn readyz(State(probed): State<Arc<dyn ProbeSource>>) -> impl IntoResponse {
     if probed.is_ready() {
         (StatusCode::OK, "ok\n")
     } else {
@@ -85,11 +85,11 @@ async fn readyz(State(probed): State<Arc<dyn Probed>>) -> impl IntoResponse {
     }
 }
 
-async fn metrics(State(probed): State<Arc<dyn Probed>>) -> impl IntoResponse {
+async fn metrics(State(probed): State<Arc<dyn ProbeSource>>) -> impl IntoResponse {
     ([(CONTENT_TYPE, MEDIA_TYPE)], probed.metrics())
 }
 
-/// The limits of the histogram's buckets, in seconds.
+/// The upper bounds of the buckets in the histogram of request durations, in seconds.
 const DURATION_BUCKETS: [f64; 10] = [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 15.0, 60.0];
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
@@ -118,8 +118,8 @@ struct FileLabel {
     file: &'static str,
 }
 
-/// The metrics and the readiness of the gate.
-pub(super) struct Metrics {
+/// The Prometheus metrics and the readiness of `kubectl-skew serve`.
+pub(super) struct ServerMetrics {
     registry: Registry,
     requests: Family<RequestLabels, Counter>,
     durations: Family<PathLabel, Histogram, fn() -> Histogram>,
@@ -131,9 +131,9 @@ pub(super) struct Metrics {
     is_stopping: AtomicBool,
 }
 
-impl Metrics {
+impl ServerMetrics {
     pub(super) fn new() -> Self {
-        let mut registry = new_registry();
+        let mut registry = new_metrics_registry();
         let requests = Family::default();
         registry.register("http_requests", "Requests, by path and status", requests.clone());
         let durations: Family<_, _, fn() -> Histogram> =
@@ -183,8 +183,8 @@ impl Metrics {
             .observe(took.as_secs_f64());
     }
 
-    /// Counts a judgement by the verdict in its headers.
-    pub(super) fn count_judgement(&self, headers: &HeaderMap) {
+    /// Increments the counter for the verdict in the headers of a response.
+    pub(super) fn count_verdict_in_response_headers(&self, headers: &HeaderMap) {
         if let Some(verdict) = headers.get(VERDICT).and_then(|value| value.to_str().ok()) {
             let verdict = verdict.to_owned();
             self.judgements.get_or_create(&VerdictLabel { verdict }).inc();
@@ -195,19 +195,19 @@ impl Metrics {
         let result = if succeeded { "success" } else { "failure" };
         self.reads.get_or_create(&ResultLabel { result }).inc();
         if succeeded {
-            self.record_success_time();
+            self.set_last_successful_read_to_now();
         }
     }
 
-    pub(super) fn record_success_time(&self) {
+    pub(super) fn set_last_successful_read_to_now(&self) {
         let now = jiff::Timestamp::now().as_duration().as_secs_f64();
         self.last_success.set(now);
     }
 
-    /// Records whether a changed file could be used.
-    pub(super) fn record_reload(&self, file: &'static str, succeeded: bool) {
+    /// Records whether a changed certificate, client CA or token file could be loaded.
+    pub(super) fn record_file_reload(&self, file_label: &'static str, succeeded: bool) {
         self.reload_failed
-            .get_or_create(&FileLabel { file })
+            .get_or_create(&FileLabel { file: file_label })
             .set(i64::from(!succeeded));
     }
 
@@ -217,25 +217,25 @@ impl Metrics {
     }
 }
 
-impl Probed for Metrics {
+impl ProbeSource for ServerMetrics {
     fn is_ready(&self) -> bool {
         !self.is_stopping.load(Ordering::Relaxed)
     }
 
     fn metrics(&self) -> String {
-        encode_registry(&self.registry)
+        encode_as_openmetrics(&self.registry)
     }
 }
 
-/// A registry with the prefix of all metrics, and the version of the program.
-pub(crate) fn new_registry() -> Registry {
+/// A Prometheus registry that prefixes all names with `kubectl_skew`, and has a metric for the program's version.
+pub(crate) fn new_metrics_registry() -> Registry {
     let mut registry = Registry::with_prefix("kubectl_skew");
     let version = vec![("version", env!("CARGO_PKG_VERSION"))];
     registry.register("build", "The version of the program", Info::new(version));
     registry
 }
 
-pub(crate) fn encode_registry(registry: &Registry) -> String {
+pub(crate) fn encode_as_openmetrics(registry: &Registry) -> String {
     let mut text = String::new();
     // Writing to a String never fails.
     let _ = encode(&mut text, registry);

@@ -7,9 +7,9 @@ use std::sync::Arc;
 use std::time::Duration;
 use std::{fs, io};
 
-use super::probes::Metrics;
+use super::probes::ServerMetrics;
 
-/// How often the files are checked.
+/// How often the certificate, client CA and token files are checked for changes.
 const CHECK_INTERVAL: Duration = Duration::from_secs(2);
 /// The most bytes that a watched file may have. Certificates and lists of tokens are smaller.
 const LARGEST: u64 = 4 << 20;
@@ -24,16 +24,16 @@ pub(super) struct WatchedFiles {
     apply: ApplyContents,
     /// Makes the server reject every caller. It is set only for a token file or a client CA.
     revoke: Option<Box<dyn Fn() + Send>>,
-    /// The contents of the files that are in use.
+    /// The contents that were last applied to the server, one for each file.
     used: Vec<Vec<u8>>,
     /// The last contents that could not be used, or the error of reading them, so that each is logged only once.
     refused: Option<Result<Vec<Vec<u8>>, String>>,
 }
 
 impl WatchedFiles {
-    /// Reads and uses the files for the first time.
-    pub(super) fn read_and_apply(
-        name: &'static str,
+    /// Reads the files at startup and passes their contents to `apply`, which is kept for later reloads.
+    pub(super) fn load_for_first_time(
+        name_in_log: &'static str,
         files: Vec<PathBuf>,
         apply: impl Fn(&[Vec<u8>]) -> Result<(), String> + Send + 'static,
     ) -> Result<Self, String> {
@@ -41,7 +41,7 @@ impl WatchedFiles {
         let names: Vec<_> = files.iter().map(|file| escaped_path(file)).collect();
         apply(&used).map_err(|error| format!("{} cannot be used: {error}", names.join(" and ")))?;
         Ok(Self {
-            name,
+            name: name_in_log,
             files,
             apply: Box::new(apply),
             revoke: None,
@@ -50,19 +50,19 @@ impl WatchedFiles {
         })
     }
 
-    /// Calls `revoke` when the file is removed, or has nothing but comments left.
+    /// Sets a function that rejects all callers. It is called when the file is removed, or has nothing but comments left.
     #[must_use]
-    pub(super) fn revoke_when_empty(mut self, revoke: impl Fn() + Send + 'static) -> Self {
-        self.revoke = Some(Box::new(revoke));
+    pub(super) fn with_revocation_when_emptied(mut self, revoke_access: impl Fn() + Send + 'static) -> Self {
+        self.revoke = Some(Box::new(revoke_access));
         self
     }
 
-    /// Checks the files; returns a line for the log if something changed.
-    fn reload_if_changed(&mut self, metrics: &Metrics) -> Option<String> {
+    /// Reads the files again and applies their contents if they have changed. Returns a line for the log in that case.
+    fn reload_if_changed_and_get_log_line(&mut self, metrics: &ServerMetrics) -> Option<String> {
         let found = read_files(&self.files, self.revoke.is_some());
         if found.as_ref().is_ok_and(|found| *found == self.used) {
             self.refused = None;
-            metrics.record_reload(self.name, true);
+            metrics.record_file_reload(self.name, true);
             return None;
         }
         if self.refused.as_ref() == Some(&found) {
@@ -73,7 +73,7 @@ impl WatchedFiles {
         {
             revoke();
             (self.used, self.refused) = (Vec::new(), Some(found));
-            metrics.record_reload(self.name, false);
+            metrics.record_file_reload(self.name, false);
             return Some(format!(
                 "the {} is empty or missing: nobody is admitted",
                 self.name
@@ -84,7 +84,7 @@ impl WatchedFiles {
             self.used = found;
             Ok(())
         });
-        metrics.record_reload(self.name, outcome.is_ok());
+        metrics.record_file_reload(self.name, outcome.is_ok());
         Some(match outcome {
             Ok(()) => {
                 self.refused = None;
@@ -121,19 +121,19 @@ fn has_only_comments(content: &[u8]) -> bool {
     (text.lines().map(str::trim)).all(|line| line.is_empty() || line.starts_with('#'))
 }
 
-/// The form of a path in messages.
+/// A path as text for a message, with control characters escaped.
 fn escaped_path(path: &Path) -> String {
     path.display().to_string().escape_debug().to_string()
 }
 
-/// Checks the files until the server ends.
+/// Reloads the certificate, client CA and token files whenever they change, until the server ends.
 pub(super) async fn reload_periodically(
     mut watched: Vec<WatchedFiles>,
-    metrics: Arc<Metrics>,
+    metrics: Arc<ServerMetrics>,
     log: impl Fn(&str) + Send + 'static,
 ) {
     for group in &watched {
-        metrics.record_reload(group.name, true);
+        metrics.record_file_reload(group.name, true);
     }
     loop {
         tokio::time::sleep(CHECK_INTERVAL).await;
@@ -141,7 +141,7 @@ pub(super) async fn reload_periodically(
         let checked = tokio::task::spawn_blocking(move || {
             let lines: Vec<_> = watched
                 .iter_mut()
-                .filter_map(|group| group.reload_if_changed(&metrics))
+                .filter_map(|group| group.reload_if_changed_and_get_log_line(&metrics))
                 .collect();
             (watched, lines)
         });

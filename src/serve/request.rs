@@ -13,10 +13,10 @@ use percent_encoding::percent_decode_str;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, timeout, timeout_at};
 
-use super::answer::Problem;
-use crate::collect::error_chain::chain;
+use super::answer::HttpProblem;
+use crate::collect::error_chain::error_and_its_causes;
 
-/// How many pieces of a body may be queued for the parser.
+/// How many chunks of a request body may wait for the thread that parses the dump.
 const QUEUED_PIECES: usize = 2;
 
 /// Accepted media types for a dump. Its compression is recognised by its first bytes. The last type is curl's default.
@@ -35,28 +35,34 @@ pub(super) const DUMP_TYPES: [&str; 12] = [
     "application/x-www-form-urlencoded",
 ];
 
-/// Rejects a body whose headers show that it is not a dump.
-pub(super) fn check_dump_headers(headers: &HeaderMap, limit: u64) -> Result<(), Problem> {
+/// Rejects a request whose content type, encoding or length is not acceptable for a cluster dump.
+pub(super) fn check_dump_headers(headers: &HeaderMap, max_body_bytes: u64) -> Result<(), HttpProblem> {
     check_content_type(
         headers,
         &DUMP_TYPES,
         "a dump is JSON or YAML, or tar, zip or gzip of these",
     )?;
-    check_content_length(headers, limit)
+    check_content_length(headers, max_body_bytes)
 }
 
-/// Rejects a body whose headers show that it is not JSON.
-pub(super) fn check_json_headers(headers: &HeaderMap, limit: u64) -> Result<(), Problem> {
+/// Rejects a request whose headers show that its body is not JSON, or is longer than `max_body_bytes`.
+pub(super) fn check_json_headers(headers: &HeaderMap, max_body_bytes: u64) -> Result<(), HttpProblem> {
     check_content_type(
         headers,
         &["application/json"],
         "send -H 'Content-Type: application/json'",
     )?;
-    check_content_length(headers, limit)
+    check_content_length(headers, max_body_bytes)
 }
 
-fn check_content_type(headers: &HeaderMap, accepted_types: &[&str], hint: &str) -> Result<(), Problem> {
-    let unsupported = |error: String| Problem::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, error).with_hint(hint);
+fn check_content_type(
+    headers: &HeaderMap,
+    accepted_types: &[&str],
+    hint_if_rejected: &str,
+) -> Result<(), HttpProblem> {
+    let unsupported = |error: String| {
+        HttpProblem::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, error).with_hint(hint_if_rejected)
+    };
     let text = |name| {
         headers
             .get(name)
@@ -82,28 +88,28 @@ fn check_content_type(headers: &HeaderMap, accepted_types: &[&str], hint: &str) 
     }
 }
 
-fn check_content_length(headers: &HeaderMap, limit: u64) -> Result<(), Problem> {
+fn check_content_length(headers: &HeaderMap, max_body_bytes: u64) -> Result<(), HttpProblem> {
     let length = headers
         .get(CONTENT_LENGTH)
         .and_then(|value| value.to_str().ok()?.parse().ok());
     match length {
-        Some(length) if limit < length => Err(body_too_large(limit)),
+        Some(length) if max_body_bytes < length => Err(body_too_large_error(max_body_bytes)),
         _ => Ok(()),
     }
 }
 
-fn body_too_large(limit: u64) -> Problem {
-    let error = format!("the body is larger than {} MiB", limit >> 20);
-    Problem::new(StatusCode::PAYLOAD_TOO_LARGE, error)
+fn body_too_large_error(max_body_bytes: u64) -> HttpProblem {
+    let error = format!("the body is larger than {} MiB", max_body_bytes >> 20);
+    HttpProblem::new(StatusCode::PAYLOAD_TOO_LARGE, error)
         .with_hint("post what \"kubectl skew save -\" writes, which holds only what is checked")
 }
 
-fn body_too_slow(within: Duration) -> Problem {
-    let error = format!("the body did not arrive within {} s", within.as_secs());
-    Problem::new(StatusCode::REQUEST_TIMEOUT, error)
+fn body_too_slow_error(time_limit: Duration) -> HttpProblem {
+    let error = format!("the body did not arrive within {} s", time_limit.as_secs());
+    HttpProblem::new(StatusCode::REQUEST_TIMEOUT, error)
 }
 
-/// Passes a body to a parser on another thread.
+/// A blocking reader over a request body, for the thread that parses a dump while it arrives.
 pub(super) struct BodyReader {
     pieces: mpsc::Receiver<io::Result<Bytes>>,
     piece: Bytes,
@@ -123,20 +129,20 @@ impl Read for BodyReader {
     }
 }
 
-/// A reader for the parser, and the task that feeds it. The task ends with the body, when the parser stops, or with the
-/// reason why the body is rejected.
-pub(super) fn stream_body(
+/// A blocking reader over a request body, and the future that feeds it. The future ends at the end of the body, when the
+/// reader is dropped, or with the reason why the body is rejected.
+pub(super) fn body_reader_and_feeding_task(
     body: Body,
-    limit: u64,
-    within: Duration,
-) -> (BodyReader, impl Future<Output = Result<(), Problem>>) {
+    max_body_bytes: u64,
+    time_limit: Duration,
+) -> (BodyReader, impl Future<Output = Result<(), HttpProblem>>) {
     let (sender, pieces) = mpsc::channel(QUEUED_PIECES);
     let reader = BodyReader {
         pieces,
         piece: Bytes::new(),
     };
     (reader, async move {
-        let outcome = forward_body(body, limit, within, &sender).await;
+        let outcome = forward_body(body, max_body_bytes, time_limit, &sender).await;
         if outcome.is_err() {
             // The parser may have stopped already.
             let _ = sender.send(Err(io::ErrorKind::ConnectionAborted.into())).await;
@@ -147,13 +153,13 @@ pub(super) fn stream_body(
 
 async fn forward_body(
     mut body: Body,
-    limit: u64,
-    within: Duration,
+    max_body_bytes: u64,
+    time_limit: Duration,
     sender: &mpsc::Sender<io::Result<Bytes>>,
-) -> Result<(), Problem> {
-    let deadline = Instant::now() + within;
-    let late = |_| body_too_slow(within);
-    let mut left = limit;
+) -> Result<(), HttpProblem> {
+    let deadline = Instant::now() + time_limit;
+    let late = |_| body_too_slow_error(time_limit);
+    let mut left = max_body_bytes;
     loop {
         let frame = tokio::select! {
             frame = timeout_at(deadline, body.frame()) => frame.map_err(late)?,
@@ -161,11 +167,11 @@ async fn forward_body(
             () = sender.closed() => return Ok(()),
         };
         let Some(frame) = frame else { return Ok(()) };
-        let frame = frame.map_err(|_| Problem::bad_request("the body was cut"))?;
+        let frame = frame.map_err(|_| HttpProblem::bad_request("the body was cut"))?;
         let Ok(piece) = frame.into_data() else { continue };
         left = left
             .checked_sub(piece.len() as u64)
-            .ok_or_else(|| body_too_large(limit))?;
+            .ok_or_else(|| body_too_large_error(max_body_bytes))?;
         if timeout_at(deadline, sender.send(Ok(piece)))
             .await
             .map_err(late)?
@@ -176,29 +182,33 @@ async fn forward_body(
     }
 }
 
-/// Reads a small body as a whole.
-pub(super) async fn read_whole_body(body: Body, limit: u64, within: Duration) -> Result<Bytes, Problem> {
-    let reading = axum::body::to_bytes(body, usize::try_from(limit).unwrap_or(usize::MAX));
-    let read = timeout(within, reading)
+/// Reads a small request body into memory. Fails if it exceeds `max_body_bytes` or does not arrive within `time_limit`.
+pub(super) async fn read_whole_body(
+    body: Body,
+    max_body_bytes: u64,
+    time_limit: Duration,
+) -> Result<Bytes, HttpProblem> {
+    let reading = axum::body::to_bytes(body, usize::try_from(max_body_bytes).unwrap_or(usize::MAX));
+    let read = timeout(time_limit, reading)
         .await
-        .map_err(|_| body_too_slow(within))?;
+        .map_err(|_| body_too_slow_error(time_limit))?;
     read.map_err(|error| {
-        if chain(&error).any(<dyn Error>::is::<LengthLimitError>) {
-            body_too_large(limit)
+        if error_and_its_causes(&error).any(<dyn Error>::is::<LengthLimitError>) {
+            body_too_large_error(max_body_bytes)
         } else {
-            Problem::bad_request("the body was cut")
+            HttpProblem::bad_request("the body was cut")
         }
     })
 }
 
-/// The longest query. A rollout with thousands of nodes uses the body of `/v1/kubernetes/check`.
+/// The most bytes of a URL query. A caller with thousands of node names sends them in the body of `/v1/kubernetes/check`.
 const LONGEST_QUERY: usize = 16 << 10;
 
 /// Splits a query into decoded names and values. A `+` is not a space here, so that `target=+1` works.
-pub(super) fn query_pairs(query: Option<&str>) -> Result<Vec<(String, String)>, Problem> {
+pub(super) fn parse_query_string(query: Option<&str>) -> Result<Vec<(String, String)>, HttpProblem> {
     let query = query.unwrap_or_default();
     if query.len() > LONGEST_QUERY {
-        return Err(Problem::bad_request("the query is longer than 16 KiB"));
+        return Err(HttpProblem::bad_request("the query is longer than 16 KiB"));
     }
     query
         .split('&')
@@ -210,15 +220,15 @@ pub(super) fn query_pairs(query: Option<&str>) -> Result<Vec<(String, String)>, 
         .collect()
 }
 
-fn percent_decoded(text: &str) -> Result<String, Problem> {
+fn percent_decoded(text: &str) -> Result<String, HttpProblem> {
     percent_decode_str(text)
         .decode_utf8()
         .map(std::borrow::Cow::into_owned)
-        .map_err(|_| Problem::bad_request("the query is not UTF-8"))
+        .map_err(|_| HttpProblem::bad_request("the query is not UTF-8"))
 }
 
-/// Removes and returns the value of a parameter that is not a flag. As with flags, the last one counts.
-pub(super) fn take_parameter(pairs: &mut Vec<(String, String)>, name: &str) -> Option<String> {
+/// Removes the query parameter of this name, and returns its value. If it is repeated, the last one counts, as with flags.
+pub(super) fn remove_query_parameter(pairs: &mut Vec<(String, String)>, name: &str) -> Option<String> {
     let found = pairs.extract_if(.., |(found, _)| found == name);
     found.last().map(|(_, value)| value)
 }
@@ -229,17 +239,20 @@ mod tests {
 
     #[test]
     fn names_and_values_are_decoded_and_a_plus_stays() {
-        let mut query = query_pairs(Some(
+        let mut query = parse_query_string(Some(
             "target=+1&assume=pool%2Fgpu%3D1.36&&quiet&maxAge=5s&maxAge=6s",
         ))
         .unwrap();
-        assert_eq!(take_parameter(&mut query, "maxAge").as_deref(), Some("6s"));
+        assert_eq!(
+            remove_query_parameter(&mut query, "maxAge").as_deref(),
+            Some("6s")
+        );
         let wanted = [("target", "+1"), ("assume", "pool/gpu=1.36"), ("quiet", "")];
         assert_eq!(
             query,
             wanted.map(|(name, value)| (name.to_owned(), value.to_owned()))
         );
-        assert!(query_pairs(Some("a=%ff")).is_err());
-        assert_eq!(query_pairs(None).unwrap(), []);
+        assert!(parse_query_string(Some("a=%ff")).is_err());
+        assert_eq!(parse_query_string(None).unwrap(), []);
     }
 }

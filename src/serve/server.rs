@@ -15,13 +15,13 @@ use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio::time::timeout;
 
-use super::access::{self, Access};
-use super::answer::Problem;
-use super::connection::{Listening, Tls};
-use super::gate::{self, Gate};
+use super::access::{self, AccessControl};
+use super::answer::HttpProblem;
+use super::connection::{HttpListener, ServerTls};
+use super::gate::{self, GateServer};
 use super::options::{OptionsError, ServeOptions};
-use super::probes::{Metrics, Probed, Probes};
-use super::question::Program;
+use super::probes::{ProbeServer, ProbeSource, ServerMetrics};
+use super::question::CliCallbacks;
 use super::reload::{self, WatchedFiles};
 use super::{check, cluster_api};
 
@@ -53,24 +53,27 @@ impl ServeError {
 }
 
 /// Runs the server until a signal ends it.
-pub(crate) fn serve(program: Program, options: ServeOptions) -> Result<(), ServeError> {
+pub(crate) fn serve(program: CliCallbacks, options: ServeOptions) -> Result<(), ServeError> {
     options.validate()?;
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
         .enable_all()
         .build()
         .map_err(ServeError::Runtime)?;
-    let outcome = runtime.block_on(run(Arc::new(program), options));
+    let outcome = runtime.block_on(listen_until_stop_signal(Arc::new(program), options));
     // Do not wait for a read that hangs.
     runtime.shutdown_background();
     outcome
 }
 
-async fn run(program: Arc<Program>, options: ServeOptions) -> Result<(), ServeError> {
-    let metrics = Arc::new(Metrics::new());
-    let Security { access, tls, watched } = load_tls_and_access_control(&options)?;
+async fn listen_until_stop_signal(
+    program: Arc<CliCallbacks>,
+    options: ServeOptions,
+) -> Result<(), ServeError> {
+    let metrics = Arc::new(ServerMetrics::new());
+    let AccessAndTls { access, tls, watched } = load_tls_and_access_control(&options)?;
     let listener = bind(options.listen).await?;
-    let probes = Probes::bind(options.probes, Arc::clone(&metrics) as Arc<dyn Probed>)
+    let probes = ProbeServer::bind(options.probes, Arc::clone(&metrics) as Arc<dyn ProbeSource>)
         .await
         .map_err(|source| ServeError::Listen {
             address: options.probes,
@@ -80,7 +83,7 @@ async fn run(program: Arc<Program>, options: ServeOptions) -> Result<(), ServeEr
     let address = listener.local_addr().map_err(ServeError::Runtime)?;
     program.log(&format!("the gate on {scheme}://{address}"));
     program.log(&format!("probes on http://{}", probes.address()));
-    let gate = Listening {
+    let gate = HttpListener {
         listener,
         router: routes(&program, &options, &metrics, access),
         tls: options.tls.is_some().then_some(tls),
@@ -102,7 +105,7 @@ async fn run(program: Arc<Program>, options: ServeOptions) -> Result<(), ServeEr
         },
     ));
     let (stop, stopped) = watch::channel(false);
-    let gate = tokio::spawn(gate.run(stopped));
+    let gate = tokio::spawn(gate.accept_until_stopped(stopped));
     tokio::spawn(probes.run());
     wait_for_stop_signal().await;
     program.log("stopping: running requests are finished first");
@@ -113,23 +116,23 @@ async fn run(program: Arc<Program>, options: ServeOptions) -> Result<(), ServeEr
 }
 
 /// The allowed callers, the TLS configuration, and the files from which both are reloaded.
-struct Security {
-    access: Arc<Access>,
-    tls: Arc<Tls>,
+struct AccessAndTls {
+    access: Arc<AccessControl>,
+    tls: Arc<ServerTls>,
     watched: Vec<WatchedFiles>,
 }
 
-fn load_tls_and_access_control(options: &ServeOptions) -> Result<Security, ServeError> {
-    let tls = Arc::new(Tls::default());
+fn load_tls_and_access_control(options: &ServeOptions) -> Result<AccessAndTls, ServeError> {
+    let tls = Arc::new(ServerTls::default());
     let access = Arc::new(match (&options.tokens, &options.client_ca) {
-        (Some(_), _) => Access::Tokens(RwLock::default()),
-        (None, Some(_)) => Access::Certificate,
-        (None, None) => Access::Loopback,
+        (Some(_), _) => AccessControl::Tokens(RwLock::default()),
+        (None, Some(_)) => AccessControl::Certificate,
+        (None, None) => AccessControl::Loopback,
     });
     let mut watched = Vec::new();
     if let Some(files) = &options.tls {
         let tls = Arc::clone(&tls);
-        watched.push(WatchedFiles::read_and_apply(
+        watched.push(WatchedFiles::load_for_first_time(
             "certificate",
             vec![files.certificate.clone(), files.key.clone()],
             move |contents| tls.set_certificate(&contents[0], &contents[1]),
@@ -137,20 +140,23 @@ fn load_tls_and_access_control(options: &ServeOptions) -> Result<Security, Serve
     }
     if let Some(file) = &options.client_ca {
         let (set, revoked) = (Arc::clone(&tls), Arc::clone(&tls));
-        let started = WatchedFiles::read_and_apply("client CA", vec![file.clone()], move |contents| {
+        let started = WatchedFiles::load_for_first_time("client CA", vec![file.clone()], move |contents| {
             set.set_client_authorities(&contents[0])
         });
-        watched.push(started.map(|file| file.revoke_when_empty(move || revoked.revoke_client_authorities())));
+        watched.push(
+            started
+                .map(|file| file.with_revocation_when_emptied(move || revoked.revoke_client_authorities())),
+        );
     }
     if let Some(file) = &options.tokens {
         let (set, revoked) = (Arc::clone(&access), Arc::clone(&access));
-        let started = WatchedFiles::read_and_apply("token file", vec![file.clone()], move |contents| {
+        let started = WatchedFiles::load_for_first_time("token file", vec![file.clone()], move |contents| {
             set.set_tokens(&contents[0])
         });
-        watched.push(started.map(|file| file.revoke_when_empty(move || revoked.revoke_tokens())));
+        watched.push(started.map(|file| file.with_revocation_when_emptied(move || revoked.revoke_tokens())));
     }
     let watched: Result<_, _> = watched.into_iter().collect();
-    Ok(Security {
+    Ok(AccessAndTls {
         access,
         tls,
         watched: watched.map_err(ServeError::File)?,
@@ -164,12 +170,12 @@ async fn bind(address: SocketAddr) -> Result<TcpListener, ServeError> {
 }
 
 fn routes(
-    program: &Arc<Program>,
+    program: &Arc<CliCallbacks>,
     options: &ServeOptions,
-    metrics: &Arc<Metrics>,
-    access: Arc<Access>,
+    metrics: &Arc<ServerMetrics>,
+    access: Arc<AccessControl>,
 ) -> Router {
-    let gate = Arc::new(Gate::new(
+    let gate = Arc::new(GateServer::new(
         Arc::clone(program),
         options.clone(),
         Arc::clone(metrics),
@@ -180,17 +186,21 @@ fn routes(
             get(gate::handle_live_cluster_request).post(gate::handle_dump_request),
         )
         .route("/v1/kubernetes/check", post(check::handle_check_request))
-        .merge(cluster_api::routes())
+        .merge(cluster_api::lifecycle_hook_routes())
         .fallback(async || {
-            Problem::new(axum::http::StatusCode::NOT_FOUND, "no such path").with_hint("ask /v1/gate")
+            HttpProblem::new(axum::http::StatusCode::NOT_FOUND, "no such path").with_hint("ask /v1/gate")
         })
         .with_state(gate)
         .layer(from_fn_with_state(access, access::reject_unauthorized))
-        .layer(from_fn_with_state(Arc::clone(metrics), count_request))
+        .layer(from_fn_with_state(Arc::clone(metrics), record_request_metrics))
 }
 
-/// Counts every request.
-async fn count_request(State(metrics): State<Arc<Metrics>>, request: Request, next: Next) -> Response {
+/// Middleware that records the path, status and duration of every request in the metrics.
+async fn record_request_metrics(
+    State(metrics): State<Arc<ServerMetrics>>,
+    request: Request,
+    next: Next,
+) -> Response {
     let begun = Instant::now();
     let path = match request.uri().path() {
         "/v1/gate" => "/v1/gate",
@@ -203,7 +213,7 @@ async fn count_request(State(metrics): State<Arc<Metrics>>, request: Request, ne
     response
 }
 
-/// Waits for a signal to stop.
+/// Waits for SIGTERM or Ctrl-C.
 #[cfg(unix)]
 pub(crate) async fn wait_for_stop_signal() {
     use tokio::signal::unix::{SignalKind, signal};
@@ -220,7 +230,7 @@ pub(crate) async fn wait_for_stop_signal() {
     }
 }
 
-/// Waits for a signal to stop.
+/// Waits for Ctrl-C.
 #[cfg(not(unix))]
 pub(crate) async fn wait_for_stop_signal() {
     let _ = tokio::signal::ctrl_c().await;

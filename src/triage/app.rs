@@ -1,20 +1,20 @@
 //! The full-screen view: the reports, the position of the user, and the surrounding program. All judgements are requested
-//! through [`App::try_reload_reports`].
+//! through [`App::try_reload_reports_or_show_error`].
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use ratatui::buffer::Buffer;
 
-use super::choices::{Next, next_target};
-use super::draw::{self, Theme, View};
-use super::host::Host;
-use super::progress::Progress;
-use super::reports::{ReportKey, Reports};
-use super::rows::Rows;
-use super::state::{Freshness, Message, Overlay, Start, State};
-use super::tables::Tables;
-use super::what_if::assumptions;
+use super::choices::{AdjacentTarget, adjacent_target};
+use super::draw::{self, DrawContext, Theme};
+use super::host::ViewBackend;
+use super::progress::NodeChangeTracker;
+use super::reports::{ReportCache, ReportKey};
+use super::rows::ListRows;
+use super::state::{Dialog, Freshness, InitialState, Message, ViewState};
+use super::tables::ReportTables;
+use super::what_if::assumptions_of_what_ifs;
 use crate::collect::update::Update;
 use crate::render::sentences;
 
@@ -25,86 +25,102 @@ const CONNECTING: &str = "connecting";
 /// no error, and has no terminal to ask on.
 const NO_UPDATES_REASON: &str = "a login may be waiting; log in from another terminal";
 
-pub struct App<H: Host> {
+pub struct App<H: ViewBackend> {
     pub(super) host: H,
-    pub(super) state: State,
-    /// The report on the cluster, with the current assumptions. Its plan can be walked through.
-    pub(super) base: Arc<Tables>,
-    /// The report on the cluster without the assumptions. Its plan has the commands that make them true.
-    pub(super) real: Arc<Tables>,
-    /// The report after the walked steps of the plan in `base`; `None` if no step is walked.
-    pub(super) walked: Option<Arc<Tables>>,
-    pub(super) rows: Rows,
-    /// The reports contain every change of the cluster up to this time.
+    pub(super) state: ViewState,
+    /// The report on the cluster with the user's what-ifs (assumed versions). Its plan is the one whose steps the user
+    /// can preview.
+    pub(super) base: Arc<ReportTables>,
+    /// The report on the cluster without the user's what-ifs (assumed versions). Its plan has the commands that make them
+    /// true.
+    pub(super) real: Arc<ReportTables>,
+    /// The report on the cluster as it would be after the plan steps that the user previews; `None` if there are none.
+    /// The steps are from the plan in `base`.
+    pub(super) after_previewed_steps: Option<Arc<ReportTables>>,
+    pub(super) rows: ListRows,
+    /// The time up to which the reports are known to reflect every change of the cluster.
     as_of: Instant,
     /// When the last update arrived.
     updated: Instant,
-    reports: Reports,
+    reports: ReportCache,
 }
 
-impl<H: Host> App<H> {
+impl<H: ViewBackend> App<H> {
     /// Creates the view, and requests its first report.
-    pub fn new(host: H, start: Start) -> Result<Self, String> {
+    pub fn new(host: H, start: InitialState) -> Result<Self, String> {
         let as_of = start.as_of.unwrap_or_else(Instant::now);
-        let mut state = State::new(start);
-        let mut reports = Reports::new(host.judging());
+        let mut state = ViewState::new(start);
+        let mut reports = ReportCache::new(host.report_function());
         reports
-            .get(report_key_with_what_ifs(&state, 0))?
+            .get_or_compute(report_key_with_what_ifs(&state, 0))?
             .report
-            .pin_relative_target(&mut state.target);
-        let base = reports.get(report_key_with_what_ifs(&state, 0))?;
-        let real = reports.get(report_key_for_real_cluster(&state))?;
-        let rows = Rows::new(&state, &base, &base);
+            .replace_relative_target_with_minor(&mut state.target);
+        let base = reports.get_or_compute(report_key_with_what_ifs(&state, 0))?;
+        let real = reports.get_or_compute(report_key_for_real_cluster(&state))?;
+        let rows = ListRows::new(&state, &base, &base);
         let mut app = Self {
             host,
             state,
             base,
             real,
-            walked: None,
+            after_previewed_steps: None,
             rows,
             as_of,
             updated: Instant::now(),
             reports,
         };
         app.refresh_rows();
-        app.prefetch_reports();
+        app.prefetch_reports_for_next_key();
         Ok(app)
     }
 
-    /// Gives the view the names of all clusters of its fleet.
-    pub(crate) fn with_fleet_names(mut self, fleet: Vec<String>) -> Self {
-        self.state.fleet = fleet;
+    /// Gives the view the names of all clusters in the list that it was opened from, so that the shortened name of its
+    /// own cluster stays distinct.
+    pub(crate) fn with_all_cluster_names(mut self, cluster_names: Vec<String>) -> Self {
+        self.state.fleet = cluster_names;
         self
     }
 
-    /// Marks the report as old until the first update arrives.
+    /// Marks the report as stale, with the reason "connecting", until the first update of the live cluster arrives.
     #[cfg(feature = "live")]
     pub(crate) fn mark_as_connecting(&mut self) {
         self.update(Update::Stale(CONNECTING.to_owned()));
     }
 
-    /// The report that is shown.
-    pub(super) fn shown_report(&self) -> &Tables {
-        self.walked.as_ref().unwrap_or(&self.base)
+    /// The report on the screen: with the user's what-ifs, and after the plan steps that the user previews, if any.
+    pub(super) fn shown_report(&self) -> &ReportTables {
+        self.after_previewed_steps.as_ref().unwrap_or(&self.base)
     }
 
-    /// The report to export: on today's cluster, or on the one that is shown.
-    pub(super) fn report_to_export(&mut self, is_hypothetical: bool) -> Result<Arc<Tables>, String> {
-        self.reports.get(if is_hypothetical {
-            report_key_with_what_ifs(&self.state, self.state.walk)
+    /// The report to write to a file: on the real cluster, or if `with_what_ifs_and_steps` on the cluster as it is shown,
+    /// with the assumed versions and the previewed plan steps.
+    pub(super) fn report_to_export(
+        &mut self,
+        with_what_ifs_and_steps: bool,
+    ) -> Result<Arc<ReportTables>, String> {
+        self.reports.get_or_compute(if with_what_ifs_and_steps {
+            report_key_with_what_ifs(&self.state, self.state.previewed_steps)
         } else {
             report_key_for_real_cluster(&self.state)
         })
     }
 
-    /// Requests a new report for the current target, assumptions and walked steps. If that is not possible, only a
-    /// message is shown, and the result is false.
-    pub(super) fn try_reload_reports(&mut self) -> bool {
-        let base = self.reports.get(report_key_with_what_ifs(&self.state, 0));
-        match base.and_then(|base| Ok((base, self.reports.get(report_key_for_real_cluster(&self.state))?))) {
+    /// Loads the reports for the current target, what-ifs and previewed plan steps. If that is not possible, only an
+    /// error message is shown, and the result is false.
+    pub(super) fn try_reload_reports_or_show_error(&mut self) -> bool {
+        let base = self
+            .reports
+            .get_or_compute(report_key_with_what_ifs(&self.state, 0));
+        match base.and_then(|base| {
+            Ok((
+                base,
+                self.reports
+                    .get_or_compute(report_key_for_real_cluster(&self.state))?,
+            ))
+        }) {
             Ok(tables) => {
                 (self.base, self.real) = tables;
-                self.load_report_after_walked_steps();
+                self.load_report_after_previewed_steps();
                 true
             }
             Err(why) => {
@@ -114,33 +130,34 @@ impl<H: Host> App<H> {
         }
     }
 
-    /// Requests the report after the walked steps.
-    pub(super) fn load_report_after_walked_steps(&mut self) {
+    /// Loads the report on the cluster as it would be after the plan steps that the user previews, and rebuilds the list.
+    pub(super) fn load_report_after_previewed_steps(&mut self) {
         let steps = self.base.report.plan.as_ref().map_or(&[][..], |plan| &plan.steps);
-        self.state.walk = self.state.walk.min(steps.len());
-        self.walked = None;
-        if self.state.walk == 0 {
+        self.state.previewed_steps = self.state.previewed_steps.min(steps.len());
+        self.after_previewed_steps = None;
+        if self.state.previewed_steps == 0 {
             self.refresh_rows();
             return;
         }
         match self
             .reports
-            .get(report_key_with_what_ifs(&self.state, self.state.walk))
+            .get_or_compute(report_key_with_what_ifs(&self.state, self.state.previewed_steps))
         {
-            Ok(tables) => self.walked = Some(tables),
+            Ok(tables) => self.after_previewed_steps = Some(tables),
             Err(why) => {
-                self.state.walk = 0;
+                self.state.previewed_steps = 0;
                 self.show_error(why);
             }
         }
         self.refresh_rows();
     }
 
-    /// Starts the reports that the next key may need: with the open what-if, or one step, minor or undo away.
-    pub(super) fn prefetch_reports(&mut self) {
-        let (state, walk) = (&self.state, self.state.walk);
+    /// Starts to compute, in the background, the reports that the next key may need: with the what-if of the open dialog,
+    /// with the next higher or lower target, with one plan step more or fewer, and without the last what-if.
+    pub(super) fn prefetch_reports_for_next_key(&mut self) {
+        let (state, walk) = (&self.state, self.state.previewed_steps);
         let with = |marks: &[_]| ReportKey {
-            assume: assumptions(marks),
+            assume: assumptions_of_what_ifs(marks),
             ..report_key_with_what_ifs(state, 0)
         };
         let mut next = vec![
@@ -148,11 +165,11 @@ impl<H: Host> App<H> {
             report_key_with_what_ifs(state, walk),
             report_key_for_real_cluster(state),
         ];
-        if let Some(Overlay::Minor { of }) = &state.overlay {
-            next.push(with(&[&state.marks[..], std::slice::from_ref(of)].concat()));
+        if let Some(Dialog::WhatIfMinor { of }) = &state.overlay {
+            next.push(with(&[&state.what_ifs[..], std::slice::from_ref(of)].concat()));
         }
         for up in [true, false] {
-            if let Next::Target(target) = next_target(&self.base.report, up) {
+            if let AdjacentTarget::Target(target) = adjacent_target(&self.base.report, up) {
                 next.extend(
                     [
                         report_key_with_what_ifs(state, 0),
@@ -169,46 +186,47 @@ impl<H: Host> App<H> {
         next.extend(
             [steps.min(walk + 1), walk.saturating_sub(1)].map(|steps| report_key_with_what_ifs(state, steps)),
         );
-        next.extend(state.marks.split_last().map(|(_, before)| with(before)));
+        next.extend(state.what_ifs.split_last().map(|(_, before)| with(before)));
         self.reports.prefetch_and_drop_others(next);
     }
 
-    /// Lists the rows again, and keeps the cursor on the same row.
+    /// Rebuilds the visible list from the report, the filter and the sort order, and keeps the cursor on the same item.
     pub(super) fn refresh_rows(&mut self) {
-        if self.state.marks.is_empty() {
+        if self.state.what_ifs.is_empty() {
             let names = self.base.pools.iter().map(|pool| pool.row.name.clone());
             self.state.pool_order = names.zip(0..).collect();
         }
-        self.rows = Rows::new(&self.state, &self.base, self.shown_report());
-        let tables = self.walked.as_ref().unwrap_or(&self.base);
-        let key = self.state.visible_list_level().key.clone();
-        let place = key.and_then(|key| self.rows.position_of_identity(tables, &key));
+        self.rows = ListRows::new(&self.state, &self.base, self.shown_report());
+        let tables = self.after_previewed_steps.as_ref().unwrap_or(&self.base);
+        let key = self.state.visible_list_screen().key.clone();
+        let place = key.and_then(|key| self.rows.position_of_row_with_key(tables, &key));
         if let Some(place) = place {
-            self.visible_list_level_mut().cursor = place;
+            self.visible_list_screen_mut().cursor = place;
         }
-        self.clamp_and_remember_cursor();
+        self.clamp_cursor_and_remember_row();
     }
 
     /// Lists the rows again after the filter has changed. If the filter hides the cursor's row, the cursor goes to the
     /// first row.
-    pub(super) fn refilter(&mut self) {
-        self.visible_list_level_mut().cursor = 0;
+    pub(super) fn refresh_rows_after_filter_change(&mut self) {
+        self.visible_list_screen_mut().cursor = 0;
         self.refresh_rows();
     }
 
-    /// Keeps the cursor within the rows, and remembers its row.
-    pub(super) fn clamp_and_remember_cursor(&mut self) {
+    /// Keeps the cursor within the list, and remembers which item it is on, so that it can follow that item when the list
+    /// changes.
+    pub(super) fn clamp_cursor_and_remember_row(&mut self) {
         let last = self.rows.len().saturating_sub(1);
-        let cursor = self.state.visible_list_level().cursor.min(last);
-        let key = self.rows.row_identity(self.shown_report(), cursor);
-        let list = self.visible_list_level_mut();
+        let cursor = self.state.visible_list_screen().cursor.min(last);
+        let key = self.rows.stable_row_key(self.shown_report(), cursor);
+        let list = self.visible_list_screen_mut();
         list.cursor = cursor;
         // The row is remembered even if the filter matches nothing, because that may be a typo.
         list.key = key.or(list.key.take());
     }
 
-    pub(super) fn visible_list_level_mut(&mut self) -> &mut super::state::StackedScreen {
-        let levels = &mut self.state.levels[self.state.tab.index()];
+    pub(super) fn visible_list_screen_mut(&mut self) -> &mut super::state::StackedScreen {
+        let levels = &mut self.state.screen_stacks[self.state.tab.position_in_tab_bar()];
         let place = match levels.as_slice() {
             [.., _, last] if last.screen == super::state::Screen::Detail => levels.len() - 2,
             _ => levels.len() - 1,
@@ -233,8 +251,8 @@ impl<H: Host> App<H> {
     }
 
     /// Shows a message that expires by itself. No key has caused it, so there may be no next key to remove it.
-    fn show_expiring_message(&mut self, text: String, is_error: bool, since: Instant) {
-        let until = Some(since + NOTICE_DURATION);
+    fn show_expiring_message(&mut self, text: String, is_error: bool, shown_at: Instant) {
+        let until = Some(shown_at + NOTICE_DURATION);
         self.state.message = Some(Message {
             text,
             is_error,
@@ -247,14 +265,14 @@ impl<H: Host> App<H> {
     }
 
     /// Applies an update of a live cluster.
-    pub fn update(&mut self, update: Update<H::Fresh>) {
+    pub fn update(&mut self, update: Update<H::ClusterData>) {
         self.updated = Instant::now();
         if matches!(&self.state.freshness, Freshness::Stale { why, .. } if why == NO_UPDATES_REASON) {
             self.state.freshness = Freshness::Followed;
         }
         let is_stale = matches!(self.state.freshness, Freshness::Stale { .. });
         match update {
-            Update::Changed(fresh, as_of) => match self.replace_cluster(fresh) {
+            Update::Changed(fresh, as_of) => match self.reload_from_new_snapshot(fresh) {
                 Ok(()) => {
                     let before = std::mem::replace(&mut self.state.freshness, Freshness::Followed);
                     if let (Freshness::Stale { why, .. }, None) = (before, &self.state.message)
@@ -278,13 +296,13 @@ impl<H: Host> App<H> {
             Update::Stale(why) => {
                 self.state.message = None;
                 self.state.freshness = Freshness::Stale { seconds: 0, why };
-                self.advance_time(self.updated);
+                self.update_staleness_and_expire_message(self.updated);
             }
         }
     }
 
     /// Updates what depends on the time: whether and how long a cluster is stale, and a message whose time is over.
-    pub(super) fn advance_time(&mut self, now: Instant) {
+    pub(super) fn update_staleness_and_expire_message(&mut self, now: Instant) {
         let is_over = |message: &mut Message| message.until.is_some_and(|until| until <= now);
         self.state.message.take_if(is_over);
         // A watch sends an update every ten seconds, and polling pauses for at most a minute.
@@ -298,31 +316,31 @@ impl<H: Host> App<H> {
         }
     }
 
-    fn replace_cluster(&mut self, fresh: H::Fresh) -> Result<(), String> {
+    fn reload_from_new_snapshot(&mut self, snapshot: H::ClusterData) -> Result<(), String> {
         if self.state.progress.is_none() {
-            self.state.progress = Some(Progress::starting_from(
-                &self.reports.get(ReportKey::default())?.report,
+            self.state.progress = Some(NodeChangeTracker::starting_from(
+                &self.reports.get_or_compute(ReportKey::default())?.report,
             ));
         }
-        self.host.replace(fresh)?;
-        self.reports = Reports::new(self.host.judging());
-        if !self.try_reload_reports() {
+        self.host.replace_snapshot(snapshot)?;
+        self.reports = ReportCache::new(self.host.report_function());
+        if !self.try_reload_reports_or_show_error() {
             // An assumption may name something that no longer exists. It is removed, because an old state of the
             // cluster would be misleading.
-            let marks = std::mem::take(&mut self.state.marks);
-            if !self.try_reload_reports() {
-                self.state.marks = marks;
+            let marks = std::mem::take(&mut self.state.what_ifs);
+            if !self.try_reload_reports_or_show_error() {
+                self.state.what_ifs = marks;
                 return Err(self.state.message.take().map_or_default(|message| message.text));
             }
-            let what_ifs = sentences::count(marks.len(), "what-if");
+            let what_ifs = sentences::count_with_noun(marks.len(), "what-if");
             self.show_error(format!(
                 "{what_ifs} removed: the cluster no longer has what they name"
             ));
         }
         // An assumption must not count as an upgrade.
-        let is_assumed = !self.state.marks.is_empty();
+        let is_assumed = !self.state.what_ifs.is_empty();
         let real = is_assumed
-            .then(|| self.reports.get(ReportKey::default()))
+            .then(|| self.reports.get_or_compute(ReportKey::default()))
             .transpose()?;
         if let Some(progress) = &mut self.state.progress {
             progress.count_node_changes_since_start(&real.as_ref().unwrap_or(&self.base).report);
@@ -330,25 +348,26 @@ impl<H: Host> App<H> {
         Ok(())
     }
 
-    /// Closes the view. Returns the host, and the time up to which its cluster is up to date.
+    /// Closes the view. Returns the backend that holds the cluster's data, and the time up to which that data is current.
     pub fn close(self) -> (H, Instant) {
         (self.host, self.as_of)
     }
 
-    /// The verdict on the real cluster, escaped, which stays on the terminal after the view closes.
-    pub(crate) fn summary_after_exit(&mut self, theme: &Theme) -> Option<String> {
+    /// The verdict on the cluster without what-ifs, to print on the terminal after the view closes. Control characters
+    /// are escaped.
+    pub(crate) fn verdict_to_print_on_exit(&mut self, theme: &Theme) -> Option<String> {
         let today = self.report_to_export(false).ok()?;
-        self.advance_time(Instant::now());
-        Some(draw::summary_after_exit(&today.report, &self.state, theme))
+        self.update_staleness_and_expire_message(Instant::now());
+        Some(draw::verdict_to_print_on_exit(&today.report, &self.state, theme))
     }
 
     /// Draws the screen.
     pub fn draw(&self, theme: &Theme, buffer: &mut Buffer) {
-        draw::draw(&self.view(*theme), buffer);
+        draw::draw_whole_screen(&self.draw_context(*theme), buffer);
     }
 
-    pub(super) fn view(&self, theme: Theme) -> View<'_> {
-        View {
+    pub(super) fn draw_context(&self, theme: Theme) -> DrawContext<'_> {
+        DrawContext {
             base: &self.base,
             real: &self.real,
             tables: self.shown_report(),
@@ -359,16 +378,16 @@ impl<H: Host> App<H> {
     }
 }
 
-fn report_key_with_what_ifs(state: &State, steps: usize) -> ReportKey {
+fn report_key_with_what_ifs(state: &ViewState, steps_done: usize) -> ReportKey {
     ReportKey {
         target: state.target.clone(),
-        assume: assumptions(&state.marks),
-        steps,
+        assume: assumptions_of_what_ifs(&state.what_ifs),
+        steps: steps_done,
     }
 }
 
-/// The report on the real cluster, for the current target.
-fn report_key_for_real_cluster(state: &State) -> ReportKey {
+/// The cache key of the report for the current target, without assumed versions or previewed plan steps.
+fn report_key_for_real_cluster(state: &ViewState) -> ReportKey {
     ReportKey {
         target: state.target.clone(),
         ..ReportKey::default()

@@ -4,8 +4,8 @@ use crate::inventory::version::{Minor, Version};
 use crate::policy::question::{FURTHEST_TARGET, OLDEST_TARGET, Target};
 use crate::report::{Report, TargetAsked};
 
-/// The choices for the target: `None` for today's cluster, then every possible minor.
-pub(super) fn target_choices(report: &Report) -> Vec<Option<Minor>> {
+/// The upgrade targets that the user can choose: `None` for no target, then each minor version in ascending order.
+pub(super) fn target_choices_including_none(report: &Report) -> Vec<Option<Minor>> {
     let plane = &report.control_plane;
     let (first, furthest) = match (plane.oldest, plane.newest) {
         // While the apiservers differ, the newest minor is a target too: it completes the running upgrade.
@@ -26,21 +26,23 @@ pub(super) fn target_minor(report: &Report) -> Option<Minor> {
     TargetAsked::hop(asked).or_else(|| asked.text.parse::<Version>().ok().map(|version| version.minor()))
 }
 
-/// The next higher or lower choice from the current target.
-pub(super) enum Next {
+/// The result of moving from the current upgrade target to the next newer or older minor version.
+pub(super) enum AdjacentTarget {
     /// The next target; `None` for today's cluster without a target.
     Target(Option<Target>),
     /// There is no further target in that direction.
     End,
 }
 
-pub(super) fn next_target(report: &Report, is_higher: bool) -> Next {
+pub(super) fn adjacent_target(report: &Report, wants_newer: bool) -> AdjacentTarget {
     let now = target_minor(report);
-    let targets = target_choices(report);
-    let next = if is_higher {
+    let targets = target_choices_including_none(report);
+    let next = if wants_newer {
         targets.into_iter().find(|target| *target > now)
     } else {
         targets.into_iter().rfind(|target| *target < now)
     };
-    next.map_or(Next::End, |target| Next::Target(target.map(Target::Minor)))
+    next.map_or(AdjacentTarget::End, |target| {
+        AdjacentTarget::Target(target.map(Target::Minor))
+    })
 }

@@ -3,20 +3,20 @@
 use crossterm::event::KeyEvent;
 use ratatui::buffer::Buffer;
 
-use super::draw::{Cells, ClustersView, Theme, draw_clusters};
+use super::draw::{ClusterTableCells, ClustersView, Theme, draw_clusters};
 use super::keys::{self, Action};
 use super::session::{Effect, FullScreen};
 use crate::collect::update::Update;
-use crate::render::fleet::columns::Column;
+use crate::render::fleet::columns::ClusterListColumn;
 use crate::render::fleet::row;
 use crate::render::sentences;
 use crate::report::fleet::{Fleet, FleetRow};
 
 #[derive(Debug)]
-pub struct Clusters {
+pub struct ClusterList {
     fleet: Fleet,
-    /// The cells of each cluster, in the order of [`Column::ALL`].
-    cells: Vec<Cells>,
+    /// The texts in the table row of each cluster, in the order of [`ClusterListColumn::ALL`].
+    cells: Vec<ClusterTableCells>,
     /// The indexes of the clusters, the worst first, each with whether it has a problem.
     order: Vec<(usize, bool)>,
     /// The cursor's position among the rows that pass the filter.
@@ -24,16 +24,17 @@ pub struct Clusters {
     filter: String,
     is_filtering: bool,
     only_problems: bool,
-    /// The action of the last key, if the screen shows something for it until the next key.
+    /// The action of the last key press, if it shows something until the next one: the help, or the notice that a cluster
+    /// cannot be opened.
     last: Option<Action>,
     page: usize,
 }
 
-impl Clusters {
+impl ClusterList {
     pub fn of(fleet: Fleet, only_problems: bool) -> Self {
         Self {
-            cells: fleet.rows.iter().map(cells_of_cluster).collect(),
-            order: indexes_and_problem_flags_worst_first(&fleet),
+            cells: fleet.rows.iter().map(table_cells_of_cluster).collect(),
+            order: index_and_has_problem_worst_first(&fleet),
             fleet,
             cursor: 0,
             filter: String::new(),
@@ -44,26 +45,30 @@ impl Clusters {
         }
     }
 
-    /// Replaces a row by a newer one, or by the reason why the cluster can no longer be judged.
-    pub(crate) fn replace_cluster_row(&mut self, index: usize, new: Result<FleetRow, String>) {
+    /// Replaces the table row of the cluster at `index` with a newer one, or with the reason why it can no longer be
+    /// checked.
+    pub(crate) fn replace_cluster_row(&mut self, index: usize, row_or_error: Result<FleetRow, String>) {
         let cluster = &mut self.fleet.rows[index];
-        match new {
+        match row_or_error {
             Ok(new) => *cluster = new,
             Err(why) => cluster.unjudged = Some(why),
         }
-        self.cells[index] = cells_of_cluster(cluster);
-        self.order = indexes_and_problem_flags_worst_first(&self.fleet);
+        self.cells[index] = table_cells_of_cluster(cluster);
+        self.order = index_and_has_problem_worst_first(&self.fleet);
         // The cursor stays on the cluster that was open.
-        let place = self.filtered_rows().iter().position(|it| *it == index);
+        let place = self
+            .filter_cluster_indexes_and_clamp_cursor()
+            .iter()
+            .position(|it| *it == index);
         self.cursor = place.unwrap_or(self.cursor);
     }
 
-    /// The indexes of the rows that pass the filter. Keeps the cursor within them.
-    fn filtered_rows(&mut self) -> Vec<usize> {
+    /// The indexes of the clusters that match the user's filter, the worst first. Also keeps the cursor within that list.
+    fn filter_cluster_indexes_and_clamp_cursor(&mut self) -> Vec<usize> {
         let filter = self.filter.to_lowercase();
         let is_shown = |(index, is_problem): &&(usize, bool)| {
             let cluster = &self.fleet.rows[*index];
-            let words = Column::ALL
+            let words = ClusterListColumn::ALL
                 .iter()
                 .zip(&self.cells[*index])
                 .filter(|(column, _)| !column.is_count());
@@ -78,8 +83,8 @@ impl Clusters {
         shown
     }
 
-    fn footer_text(&self, shown_clusters: usize) -> String {
-        let shown_clusters = sentences::of(shown_clusters, self.cells.len(), "cluster");
+    fn footer_text(&self, shown_cluster_count: usize) -> String {
+        let shown_clusters = sentences::of(shown_cluster_count, self.cells.len(), "cluster");
         match self.last {
             Some(Action::Help) => "any key closes this help".to_owned(),
             Some(_) => "this cluster was not checked, so it has no pools to show".to_owned(),
@@ -94,18 +99,20 @@ impl Clusters {
     }
 }
 
-fn indexes_and_problem_flags_worst_first(fleet: &Fleet) -> Vec<(usize, bool)> {
-    let order = row::worst_first(fleet).into_iter();
-    order.map(|at| (at, row::is_problem(&fleet.rows[at]))).collect()
+fn index_and_has_problem_worst_first(fleet: &Fleet) -> Vec<(usize, bool)> {
+    let order = row::row_indexes_worst_first(fleet).into_iter();
+    order
+        .map(|at| (at, row::cluster_has_problem(&fleet.rows[at])))
+        .collect()
 }
 
-fn cells_of_cluster(cluster: &FleetRow) -> Cells {
-    Column::ALL.map(|column| column.cell(cluster))
+fn table_cells_of_cluster(cluster: &FleetRow) -> ClusterTableCells {
+    ClusterListColumn::ALL.map(|column| column.cell_text_or_dash(cluster))
 }
 
-impl<F> FullScreen<F> for Clusters {
-    fn press(&mut self, key: KeyEvent) -> Effect {
-        let (last, shown) = (self.last.take(), self.filtered_rows());
+impl<F> FullScreen<F> for ClusterList {
+    fn handle_key_press(&mut self, key: KeyEvent) -> Effect {
+        let (last, shown) = (self.last.take(), self.filter_cluster_indexes_and_clamp_cursor());
         match keys::action_of_key(key) {
             Some(Action::Interrupt) => return Effect::Interrupt,
             Some(Action::Suspend) => return Effect::Suspend,
@@ -135,11 +142,11 @@ impl<F> FullScreen<F> for Clusters {
         Effect::None
     }
 
-    fn receive(&mut self, _: Update<F>) {}
+    fn receive_cluster_update(&mut self, _: Update<F>) {}
 
-    fn show(&mut self, theme: &Theme, buffer: &mut Buffer) {
+    fn render(&mut self, theme: &Theme, buffer: &mut Buffer) {
         self.page = usize::from(buffer.area.height).saturating_sub(9).max(1);
-        let shown = self.filtered_rows();
+        let shown = self.filter_cluster_indexes_and_clamp_cursor();
         let view = ClustersView {
             fleet: &self.fleet,
             cells: &self.cells,

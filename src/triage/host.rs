@@ -9,48 +9,53 @@ use crate::policy::question::Target;
 use crate::render::Format;
 use crate::report::Judgement;
 
-/// A request for a report.
+/// The parameters of a report that the full-screen view asks for.
 #[derive(Clone, Debug, Default)]
-pub struct Ask<'a> {
-    /// The target; `None` for today.
+pub struct ReportRequest<'a> {
+    /// The version to upgrade to; `None` checks the cluster as it is today.
     pub target: Option<Target>,
-    /// The assumptions, in order.
+    /// The versions to assume, as with `--assume`, in order.
     pub assume: &'a [Assumption],
-    /// The plan steps that count as done.
+    /// The steps of the upgrade plan to simulate: the report is on the cluster as it would be after them.
     pub done: &'a [Step],
 }
 
-/// Judges one state of a cluster, with the assumptions and the finished steps. Any thread may call it.
-pub type Judging = Arc<dyn Fn(&Ask<'_>) -> Result<Judgement, String> + Send + Sync>;
+/// A function that computes the requested report from one snapshot of a cluster. Any thread may call it.
+pub type ReportFn = Arc<dyn Fn(&ReportRequest<'_>) -> Result<Judgement, String> + Send + Sync>;
 
 /// The result of writing a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Written {
+pub enum WriteOutcome {
     Done,
     /// The file exists, and replacing it was not allowed.
     Exists,
 }
 
 /// The program around the full-screen view, which judges the cluster and writes files for it.
-pub trait Host {
-    /// The result of reading the cluster again.
-    type Fresh: Send + 'static;
+pub trait ViewBackend {
+    /// The data of the cluster that a new read returns.
+    type ClusterData: Send + 'static;
 
-    /// The function that judges the cluster as it was last read.
-    fn judging(&self) -> Judging;
+    /// The function that computes reports on the cluster as it was last read.
+    fn report_function(&self) -> ReportFn;
 
-    /// Writes a judgement to a file, whole or not at all.
-    fn export(
+    /// Writes a report to a file, whole or not at all. An existing file is replaced only if `may_overwrite` is set.
+    fn export_report(
         &mut self,
         judgement: &Judgement,
         format: Format,
         path: &Path,
-        replace: bool,
-    ) -> Result<Written, String>;
+        may_overwrite: bool,
+    ) -> Result<WriteOutcome, String>;
 
     /// Writes names of nodes to a file, whole or not at all: one on each line, as for `--rollout-file`.
-    fn export_names(&mut self, names: &[String], path: &Path, replace: bool) -> Result<Written, String>;
+    fn export_node_names(
+        &mut self,
+        names: &[String],
+        path: &Path,
+        may_overwrite: bool,
+    ) -> Result<WriteOutcome, String>;
 
-    /// Uses the result of a new read from now on.
-    fn replace(&mut self, fresh: Self::Fresh) -> Result<(), String>;
+    /// Replaces the cluster's data with newly read data, which all later reports are computed from.
+    fn replace_snapshot(&mut self, snapshot: Self::ClusterData) -> Result<(), String>;
 }

@@ -1,7 +1,7 @@
 //! `-i`: the full-screen view. It shows which pools and nodes hold up the upgrade, why, what an assumption would
 //! change, and what to type.
 //!
-//! The view judges nothing itself: it requests reports through [`Host`], with target, assumptions and finished steps.
+//! The view judges nothing itself: it requests reports through [`ViewBackend`], with target, assumptions and finished steps.
 //! [`tables`] counts the rows of a report; [`state`] is the position of the user, and [`rows`] the current list.
 //! [`keys`] is the table of keys, [`update`] handles them, [`what_if`] has the assumptions, and [`prompts`] the
 //! dialogs. [`draw`] draws the screen from reports and state. [`session`] runs the view, and [`terminal`] restores the
@@ -31,9 +31,9 @@ mod why;
 mod work;
 
 pub use app::App;
-pub use clusters::Clusters;
+pub use clusters::ClusterList;
 pub use draw::Theme;
-pub use host::{Ask, Host, Judging, Written};
+pub use host::{ReportFn, ReportRequest, ViewBackend, WriteOutcome};
 pub use keys::key_lists;
-pub use session::{Effect, End, FullScreen, Session};
-pub use state::Start;
+pub use session::{CloseReason, Effect, FullScreen, TerminalSession};
+pub use state::InitialState;

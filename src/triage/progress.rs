@@ -7,8 +7,8 @@ use crate::render::sentences::with_thousands_separators;
 use crate::report::{CellState, NodeRow, Report};
 
 #[derive(Clone, Debug)]
-pub(super) struct Progress {
-    /// The pool and the kubelet version of each node at the start.
+pub(super) struct NodeChangeTracker {
+    /// The pool and the kubelet version of each node, by node name, when the view was opened.
     start: BTreeMap<String, (Option<String>, Option<String>)>,
     pools: BTreeMap<Option<String>, NodeChanges>,
     pub(super) total: NodeChanges,
@@ -20,14 +20,14 @@ pub(super) struct NodeChanges {
     upgraded: usize,
     downgraded: usize,
     joined: usize,
-    /// The nodes that joined and are too far behind today's control plane.
+    /// How many nodes have joined with a version that is too far behind today's control plane.
     too_old: usize,
-    /// The nodes that joined and are newer than today's control plane.
+    /// How many nodes have joined with a version that is newer than today's control plane.
     too_new: usize,
     removed: usize,
 }
 
-impl Progress {
+impl NodeChangeTracker {
     pub(super) fn starting_from(report: &Report) -> Self {
         let node = |node: &NodeRow| {
             (
@@ -42,7 +42,8 @@ impl Progress {
         }
     }
 
-    /// Compares a report without assumptions with the start.
+    /// Counts the nodes that were upgraded, downgraded, added or removed since the view was opened. `report` must be one
+    /// without what-ifs.
     pub(super) fn count_node_changes_since_start(&mut self, report: &Report) {
         let Self { start, pools, total } = self;
         (*pools, *total) = Default::default();
@@ -55,8 +56,8 @@ impl Progress {
             match removed.remove(&node.name) {
                 Some((_, before)) if *before == node.kubelet.version => {}
                 Some((_, before)) => match (
-                    parse_release(before.as_deref()),
-                    parse_release(node.kubelet.version.as_deref()),
+                    parse_semver_release(before.as_deref()),
+                    parse_semver_release(node.kubelet.version.as_deref()),
                 ) {
                     (Some(before), Some(now)) if now < before => add(&node.pool, |roll| &mut roll.downgraded),
                     (Some(_), Some(_)) => add(&node.pool, |roll| &mut roll.upgraded),
@@ -83,19 +84,19 @@ impl Progress {
     }
 }
 
-fn parse_release(version: Option<&str>) -> Option<semver::Version> {
+fn parse_semver_release(version: Option<&str>) -> Option<semver::Version> {
     Some(version?.parse::<Version>().ok()?.release())
 }
 
 impl NodeChanges {
     /// Whether a node joined out of policy.
-    pub(super) const fn is_problem(&self) -> bool {
+    pub(super) const fn has_node_joined_out_of_policy(&self) -> bool {
         self.too_old + self.too_new > 0
     }
 
     /// The changes as text, such as "1 joined too old, 2 upgraded"; empty without changes. Problems come first, because
     /// the end may be cut off.
-    pub(super) fn text(&self) -> String {
+    pub(super) fn summary_text(&self) -> String {
         let counts = [
             (self.too_old, "joined too old"),
             (self.too_new, "joined too new"),

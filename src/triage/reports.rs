@@ -3,13 +3,13 @@
 
 use std::sync::{Arc, OnceLock, Weak};
 
-use super::host::{Ask, Judging};
-use super::tables::Tables;
+use super::host::{ReportFn, ReportRequest};
+use super::tables::ReportTables;
 use crate::inventory::assumption::Assumption;
 use crate::policy::question::Target;
 use crate::report::TargetKind;
 
-/// Identifies a report.
+/// The key of a cached report: the target, the assumed versions, and how many plan steps count as done.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ReportKey {
     pub(super) target: Option<Target>,
@@ -18,35 +18,36 @@ pub(super) struct ReportKey {
     pub(super) steps: usize,
 }
 
-pub(super) struct Reports {
-    judge: Judging,
-    entries: Vec<Arc<Entry>>,
+pub(super) struct ReportCache {
+    judge: ReportFn,
+    entries: Vec<Arc<CachedReport>>,
 }
 
-struct Entry {
+struct CachedReport {
     wanted: ReportKey,
-    /// The report whose plan has the finished steps; `None` if no step counts as done.
-    base: Option<Arc<Entry>>,
-    tables: OnceLock<Result<Arc<Tables>, String>>,
+    /// For a report that simulates plan steps, the report whose plan has those steps: it has the same target and assumed
+    /// versions. `None` if no step is simulated.
+    base: Option<Arc<CachedReport>>,
+    tables: OnceLock<Result<Arc<ReportTables>, String>>,
 }
 
-impl Reports {
-    pub(super) fn new(judge: Judging) -> Self {
+impl ReportCache {
+    pub(super) fn new(report_function: ReportFn) -> Self {
         Self {
-            judge,
+            judge: report_function,
             entries: Vec::new(),
         }
     }
 
-    /// Returns a report: at once if it is prepared, else when it is made.
-    pub(super) fn get(&mut self, wanted: ReportKey) -> Result<Arc<Tables>, String> {
-        self.find_or_add_entry(wanted).get_or_make_tables(&self.judge)
+    /// Returns the report for this key: from the cache, or else after it has been computed.
+    pub(super) fn get_or_compute(&mut self, key: ReportKey) -> Result<Arc<ReportTables>, String> {
+        self.find_or_add_entry(key).get_or_compute_report(&self.judge)
     }
 
-    /// Prepares these reports in this order, and drops all others.
+    /// Computes these reports in the background, in this order, and drops all others from the cache.
     pub(super) fn prefetch_and_drop_others(&mut self, wanted: Vec<ReportKey>) {
         let known = self.entries.len();
-        let mut kept: Vec<Arc<Entry>> = Vec::new();
+        let mut kept: Vec<Arc<CachedReport>> = Vec::new();
         for wanted in wanted {
             if kept.iter().all(|entry| entry.wanted != wanted) {
                 kept.push(self.find_or_add_entry(wanted));
@@ -64,12 +65,12 @@ impl Reports {
         std::thread::spawn(move || {
             drop(old);
             for entry in queue.iter().filter_map(Weak::upgrade) {
-                let _ = entry.get_or_make_tables(&judge);
+                let _ = entry.get_or_compute_report(&judge);
             }
         });
     }
 
-    fn find_or_add_entry(&mut self, wanted: ReportKey) -> Arc<Entry> {
+    fn find_or_add_entry(&mut self, wanted: ReportKey) -> Arc<CachedReport> {
         if let Some(entry) = self.entries.iter().find(|entry| entry.wanted == wanted) {
             return Arc::clone(entry);
         }
@@ -79,7 +80,7 @@ impl Reports {
                 ..wanted.clone()
             })
         });
-        let entry = Arc::new(Entry {
+        let entry = Arc::new(CachedReport {
             wanted,
             base,
             tables: OnceLock::new(),
@@ -89,26 +90,28 @@ impl Reports {
     }
 }
 
-impl Entry {
-    fn get_or_make_tables(&self, judge: &Judging) -> Result<Arc<Tables>, String> {
-        self.tables.get_or_init(|| self.make_tables(judge)).clone()
+impl CachedReport {
+    fn get_or_compute_report(&self, report_function: &ReportFn) -> Result<Arc<ReportTables>, String> {
+        self.tables
+            .get_or_init(|| self.compute_report(report_function))
+            .clone()
     }
 
-    fn make_tables(&self, judge: &Judging) -> Result<Arc<Tables>, String> {
+    fn compute_report(&self, report_function: &ReportFn) -> Result<Arc<ReportTables>, String> {
         let base = self
             .base
             .as_ref()
-            .map(|base| base.get_or_make_tables(judge))
+            .map(|base| base.get_or_compute_report(report_function))
             .transpose()?;
         let plan = base.as_ref().and_then(|base| base.report.plan.as_ref());
         let steps = plan.map_or(&[][..], |plan| &plan.steps);
         let done = &steps[..self.wanted.steps.min(steps.len())];
-        let ask = Ask {
+        let ask = ReportRequest {
             target: self.wanted.target.clone(),
             assume: &self.wanted.assume,
             done,
         };
-        let mut report = judge(&ask)?;
+        let mut report = report_function(&ask)?;
         // After its last upgrade the control plane already runs the target, so that state is judged without a target.
         if !done.is_empty()
             && report
@@ -116,14 +119,14 @@ impl Entry {
                 .as_ref()
                 .is_some_and(|asked| asked.kind == TargetKind::Refused)
         {
-            report = judge(&Ask { target: None, ..ask })?;
+            report = report_function(&ReportRequest { target: None, ..ask })?;
         }
-        let mut tables = Tables::new(report);
+        let mut tables = ReportTables::new(report);
         // The new report has a plan of its own, which starts at 1 again. The screen lists the steps of the original plan.
         if let Some(base) = &base {
             for pool in &mut tables.pools {
                 let steps = base
-                    .pool(pool.row.name.as_deref())
+                    .find_pool(pool.row.name.as_deref())
                     .into_iter()
                     .flat_map(|it| &it.row.steps);
                 pool.row.steps = steps.copied().filter(|step| *step > self.wanted.steps).collect();

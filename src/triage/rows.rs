@@ -2,19 +2,19 @@
 
 use std::cmp::Reverse;
 
-use super::state::{Screen, Sort, State};
-use super::tables::{Pair, PairVersions, Pool, Tables};
+use super::state::{Screen, SortOrder, ViewState};
+use super::tables::{KubeletAndProxyVersions, PoolSummary, ReportTables, VersionGroup};
 use super::why::BlockReasons;
 use crate::inventory::version::{Minor, Version};
 use crate::render::node_rows;
-use crate::report::good_until::Until;
+use crate::report::good_until::NewestSupportedMinor;
 use crate::report::{CellState, NodeRow, Report};
 
 #[derive(Debug)]
-pub(super) enum Rows {
-    /// Indexes in [`Tables::pools`], each with the number of its nodes that pass the filter.
+pub(super) enum ListRows {
+    /// Indexes in [`ReportTables::pools`], each with the number of its nodes that pass the filter.
     Pools(Vec<(usize, usize)>),
-    Pairs(Option<String>, Vec<Pair>),
+    VersionGroups(Option<String>, Vec<VersionGroup>),
     Nodes(Vec<usize>),
     /// The number of rows of the plan: one for the cluster as it is, and one for each step.
     Steps(usize),
@@ -22,24 +22,25 @@ pub(super) enum Rows {
     Gaps(usize),
 }
 
-impl Rows {
+impl ListRows {
     pub(super) fn len(&self) -> usize {
         match self {
             Self::Pools(rows) => rows.len(),
-            Self::Pairs(_, rows) => rows.len(),
+            Self::VersionGroups(_, rows) => rows.len(),
             Self::Nodes(rows) => rows.len(),
             Self::Steps(count) | Self::Instances(count) | Self::Gaps(count) => *count,
         }
     }
 
-    /// Identifies a row independently of its position.
-    pub(super) fn row_identity(&self, tables: &Tables, row: usize) -> Option<String> {
+    /// A key for the row at this position, such as the name of its pool or node, that stays the same when the list
+    /// changes. `None` in the lists of plan steps and of what was not assessed.
+    pub(super) fn stable_row_key(&self, tables: &ReportTables, row: usize) -> Option<String> {
         match self {
             Self::Pools(rows) => {
                 let (pool, _) = rows.get(row)?;
                 Some(tables.pools[*pool].name.clone())
             }
-            Self::Pairs(_, rows) => rows
+            Self::VersionGroups(_, rows) => rows
                 .get(row)
                 .map(|pair| format!("{} {}", pair.versions.kubelet, pair.versions.kube_proxy)),
             Self::Nodes(rows) => rows.get(row).map(|node| tables.report.nodes[*node].name.clone()),
@@ -51,58 +52,73 @@ impl Rows {
         }
     }
 
-    /// The position of the row with this key.
-    pub(super) fn position_of_identity(&self, tables: &Tables, key: &str) -> Option<usize> {
+    /// The position of the row for which [`Self::stable_row_key`] returns `key`.
+    pub(super) fn position_of_row_with_key(&self, tables: &ReportTables, key: &str) -> Option<usize> {
         (0..self.len()).find(|row| match self {
             // Compared without a copy, because there may be thousands.
             Self::Nodes(rows) => tables.report.nodes[rows[*row]].name == key,
-            _ => self.row_identity(tables, *row).as_deref() == Some(key),
+            _ => self.stable_row_key(tables, *row).as_deref() == Some(key),
         })
     }
 
     /// The nodes of a row, as indexes in the report.
-    pub(super) fn node_indexes_of_row<'a>(&'a self, tables: &'a Tables, row: usize) -> &'a [usize] {
+    pub(super) fn node_indexes_of_row<'a>(&'a self, tables: &'a ReportTables, row: usize) -> &'a [usize] {
         match self {
             Self::Pools(rows) => rows.get(row).map_or(&[], |(pool, _)| &tables.pools[*pool].nodes),
-            Self::Pairs(_, rows) => rows.get(row).map_or(&[], |pair| &pair.nodes),
+            Self::VersionGroups(_, rows) => rows.get(row).map_or(&[], |pair| &pair.nodes),
             Self::Nodes(rows) => rows.get(row..=row).unwrap_or_default(),
             Self::Steps(_) | Self::Instances(_) | Self::Gaps(_) => &[],
         }
     }
 
-    /// The rows of the current list. `base` has the plan, `tables` the nodes.
-    pub(super) fn new(state: &State, base: &Tables, tables: &Tables) -> Self {
-        let filter = Filter::new(state, tables);
-        let screen = &state.visible_list_level().screen;
-        let sort = sort_slot_of_screen(screen).and_then(|place| state.sorts[place]);
+    /// The rows of the visible list, filtered and sorted. Plan steps come from `report_before_steps`, and all other rows
+    /// from `shown_report`, in which previewed steps count as done.
+    pub(super) fn new(
+        state: &ViewState,
+        report_before_steps: &ReportTables,
+        shown_report: &ReportTables,
+    ) -> Self {
+        let filter = NodeFilter::new(state, shown_report);
+        let screen = &state.visible_list_screen().screen;
+        let sort = sort_order_index_of_screen(screen).and_then(|place| state.sorts[place]);
         let by = sort.map(|sort| (sort.column, sort));
         match screen {
-            Screen::Pools => Self::Pools(pool_indexes_with_shown_node_counts(&filter, tables, by)),
+            Screen::Pools => Self::Pools(pool_indexes_with_matching_node_counts(&filter, shown_report, by)),
             Screen::Versions(name) => {
-                let pool = tables.pool(name.as_deref());
+                let pool = shown_report.find_pool(name.as_deref());
                 let mut pairs = pool.map_or_default(|pool| {
-                    tables.group_nodes_by_versions(pool, |node| filter.matches_node(node))
+                    shown_report.group_nodes_by_versions(pool, |node| filter.matches_node(node))
                 });
                 if let Some((column, sort)) = by {
-                    sort_by(&mut pairs, sort, |pair| pair_sort_key(tables, pair, column));
+                    sort_rows_by_key(&mut pairs, sort, |pair| {
+                        version_group_sort_key(shown_report, pair, column)
+                    });
                 }
-                Self::Pairs(name.clone(), pairs)
+                Self::VersionGroups(name.clone(), pairs)
             }
-            Screen::Nodes(scope) => {
-                Self::Nodes(filtered_sorted_node_indexes(scope.as_ref(), &filter, tables, by))
-            }
-            Screen::Plan => Self::Steps(base.report.whole_plan().map_or(0, |plan| plan.steps.len() + 1)),
-            Screen::ControlPlane => Self::Instances(tables.report.control_plane.instances.len()),
-            Screen::NotAssessed => Self::Gaps(tables.report.not_assessed.len()),
+            Screen::Nodes(scope) => Self::Nodes(filtered_sorted_node_indexes(
+                scope.as_ref(),
+                &filter,
+                shown_report,
+                by,
+            )),
+            Screen::Plan => Self::Steps(
+                report_before_steps
+                    .report
+                    .plan_including_patch_steps()
+                    .map_or(0, |plan| plan.steps.len() + 1),
+            ),
+            Screen::ControlPlane => Self::Instances(shown_report.report.control_plane.instances.len()),
+            Screen::NotAssessed => Self::Gaps(shown_report.report.not_assessed.len()),
             Screen::Detail => unreachable!("a detail lists nothing, and is above a list"),
         }
     }
 }
 
-fn pool_indexes_with_shown_node_counts(
-    filter: &Filter<'_>,
-    tables: &Tables,
-    sort_order: Option<(Column, Sort)>,
+fn pool_indexes_with_matching_node_counts(
+    filter: &NodeFilter<'_>,
+    tables: &ReportTables,
+    sort_order: Option<(Column, SortOrder)>,
 ) -> Vec<(usize, usize)> {
     let pools = tables.pools.iter().enumerate();
     let mut rows: Vec<(usize, usize)> = pools
@@ -112,36 +128,42 @@ fn pool_indexes_with_shown_node_counts(
         })
         .filter(|(_, shown)| *shown > 0)
         .collect();
-    sort_pools_as_in_real_cluster(&mut rows, filter.state, tables);
+    sort_pools_in_real_cluster_order(&mut rows, filter.state, tables);
     if let Some((column, sort)) = sort_order {
-        sort_by(&mut rows, sort, |(place, _)| {
+        sort_rows_by_key(&mut rows, sort, |(place, _)| {
             pool_sort_key(tables, *place, column)
         });
     }
     rows
 }
 
-/// Puts rows of pools in the order that they have in the real cluster.
-pub(super) fn sort_pools_as_in_real_cluster(rows: &mut [(usize, usize)], state: &State, tables: &Tables) {
-    rows.sort_by_cached_key(|(place, _)| state.pool_order.get(&tables.pools[*place].row.name));
+/// Sorts pools, given as their index and node count, into the order that they have in the real cluster's report, so that
+/// the rows do not move when the user assumes other versions.
+pub(super) fn sort_pools_in_real_cluster_order(
+    pool_indexes_and_counts: &mut [(usize, usize)],
+    state: &ViewState,
+    tables: &ReportTables,
+) {
+    pool_indexes_and_counts
+        .sort_by_cached_key(|(place, _)| state.pool_order.get(&tables.pools[*place].row.name));
 }
 
 fn filtered_sorted_node_indexes(
-    pool_and_versions: Option<&(Option<String>, PairVersions)>,
-    filter: &Filter<'_>,
-    tables: &Tables,
-    sort_order: Option<(Column, Sort)>,
+    only_pool_and_versions: Option<&(Option<String>, KubeletAndProxyVersions)>,
+    filter: &NodeFilter<'_>,
+    tables: &ReportTables,
+    sort_order: Option<(Column, SortOrder)>,
 ) -> Vec<usize> {
     let all = &tables.report.nodes;
     let takes = |index: &usize| filter.matches_node(&all[*index]);
-    let mut rows: Vec<usize> = match pool_and_versions {
+    let mut rows: Vec<usize> = match only_pool_and_versions {
         None => tables.order.iter().copied().filter(takes).collect(),
         Some((name, versions)) => {
             let of_pair = |node: &NodeRow| {
-                node_rows::kubelet(node) == versions.kubelet
-                    && node_rows::kube_proxy(node) == versions.kube_proxy
+                node_rows::kubelet_version_text(node) == versions.kubelet
+                    && node_rows::kube_proxy_versions_text(node) == versions.kube_proxy
             };
-            let pool = tables.pool(name.as_deref());
+            let pool = tables.find_pool(name.as_deref());
             let nodes = pool.map_or(&[][..], |pool| &pool.nodes).iter().copied();
             nodes
                 .filter(|index| of_pair(&all[*index]))
@@ -150,7 +172,7 @@ fn filtered_sorted_node_indexes(
         }
     };
     if let Some((column, sort)) = sort_order {
-        sort_by(&mut rows, sort, |index| {
+        sort_rows_by_key(&mut rows, sort, |index| {
             node_sort_key(tables, &all[*index], column)
         });
     }
@@ -158,7 +180,7 @@ fn filtered_sorted_node_indexes(
 }
 
 /// The index of a screen's sort order in `State::sorts`; `None` if the screen cannot be sorted.
-pub(super) const fn sort_slot_of_screen(screen: &Screen) -> Option<usize> {
+pub(super) const fn sort_order_index_of_screen(screen: &Screen) -> Option<usize> {
     match screen {
         Screen::Pools => Some(0),
         Screen::Versions(_) => Some(1),
@@ -167,15 +189,15 @@ pub(super) const fn sort_slot_of_screen(screen: &Screen) -> Option<usize> {
     }
 }
 
-/// Selects the nodes to show.
-struct Filter<'a> {
+/// Selects the nodes to show, by the words that the user typed after `/` and by the "only problems" switch.
+struct NodeFilter<'a> {
     words: Vec<String>,
-    state: &'a State,
+    state: &'a ViewState,
     no_pool_label: &'static str,
 }
 
-impl<'a> Filter<'a> {
-    fn new(state: &'a State, tables: &Tables) -> Self {
+impl<'a> NodeFilter<'a> {
+    fn new(state: &'a ViewState, tables: &ReportTables) -> Self {
         Self {
             no_pool_label: tables.no_pool_label,
             words: state.filter.split_whitespace().map(str::to_lowercase).collect(),
@@ -193,15 +215,15 @@ impl<'a> Filter<'a> {
             has(&node.name)
                 || has(node.pool.as_deref().unwrap_or(self.no_pool_label))
                 || node.zone.as_deref().is_some_and(has)
-                || has(node_rows::kubelet(node))
-                || has(&node_rows::kube_proxy(node))
-                || has(node_rows::status(node))
-                || cell_states(node).any(|state| has(node_rows::state_word(state)))
+                || has(node_rows::kubelet_version_text(node))
+                || has(&node_rows::kube_proxy_versions_text(node))
+                || has(node_rows::node_status_text(node))
+                || skew_states_now_and_per_minor(node).any(|state| has(node_rows::skew_state_word(state)))
         })
     }
 }
 
-fn cell_states(node: &NodeRow) -> impl Iterator<Item = CellState> + '_ {
+fn skew_states_now_and_per_minor(node: &NodeRow) -> impl Iterator<Item = CellState> + '_ {
     std::iter::once(node.now.state).chain(node.hops.iter().map(|cell| cell.state))
 }
 
@@ -215,16 +237,16 @@ pub(super) enum Column {
     Kubelets,
     /// The minors that the kube-proxies run.
     KubeProxies,
-    /// Why a pool blocks.
+    /// Why a pool holds up the upgrade, in a word or two such as "kubelet" or "risk".
     Why,
     Status,
     Kubelet,
     KubeProxy,
     Pair,
     Now,
-    /// Whether the patch of the target is installed.
+    /// Whether the nodes run the target's patch version. It is shown only for a target such as 1.36.5.
     Patch,
-    /// The cell of a minor, by its index in the report.
+    /// The skew state with the control plane at a later minor version, given as an index in `Report::columns`.
     Hop(usize),
     GoodUntil,
     /// How many nodes need an upgrade for the target.
@@ -236,7 +258,7 @@ pub(super) enum Column {
 }
 
 /// The columns of a screen, in order.
-pub(super) fn columns(screen: &Screen, tables: &Tables) -> Vec<Column> {
+pub(super) fn table_columns_of_screen(screen: &Screen, tables: &ReportTables) -> Vec<Column> {
     let (before, after): (&[Column], &[Column]) = match screen {
         Screen::Pools => (
             &[Column::Pool, Column::Nodes, Column::Kubelets, Column::KubeProxies],
@@ -271,10 +293,10 @@ pub(super) fn columns(screen: &Screen, tables: &Tables) -> Vec<Column> {
         Screen::Plan | Screen::ControlPlane | Screen::NotAssessed | Screen::Detail => return Vec::new(),
     };
     let hops = (0..tables.report.columns.len()).map(Column::Hop);
-    let any = |is: fn(&Pool) -> bool| tables.pools.iter().any(is);
+    let any = |is: fn(&PoolSummary) -> bool| tables.pools.iter().any(is);
     let is_needed = |column: &Column| match column {
         Column::KubeProxies => any(|pool| !pool.row.kube_proxies.is_empty()),
-        Column::Why => any(|pool| !pool.why.text().is_empty()),
+        Column::Why => any(|pool| !pool.why.comma_separated_text().is_empty()),
         Column::Cordoned => any(|pool| pool.row.cordoned > 0),
         Column::NotReady => any(|pool| pool.not_ready > 0),
         Column::Steps => any(|pool| !pool.row.steps.is_empty()),
@@ -283,7 +305,7 @@ pub(super) fn columns(screen: &Screen, tables: &Tables) -> Vec<Column> {
         _ => true,
     };
     let cells = std::iter::once(Column::Now)
-        .chain(tables.target_patch().map(|_| Column::Patch))
+        .chain(tables.target_patch_version().map(|_| Column::Patch))
         .chain(hops);
     before
         .iter()
@@ -301,13 +323,13 @@ enum SortKey {
     Number(usize),
     Why(Reverse<BlockReasons>),
     Minor(Option<Minor>),
-    Until(Option<Until>),
+    Until(Option<NewestSupportedMinor>),
     Release(Option<semver::Version>, String),
-    /// Rows without a value come last.
+    /// Sorts by the text. The bool is true if the row has no value, so that such rows come last.
     Text(bool, String),
 }
 
-fn sort_by<T>(rows: &mut [T], sort: Sort, key: impl Fn(&T) -> SortKey) {
+fn sort_rows_by_key<T>(rows: &mut [T], sort: SortOrder, key: impl Fn(&T) -> SortKey) {
     if sort.descending {
         rows.sort_by_cached_key(|row| Reverse(key(row)));
     } else {
@@ -319,22 +341,26 @@ fn text_sort_key(text: Option<&str>) -> SortKey {
     SortKey::Text(text.is_none(), text.unwrap_or_default().to_owned())
 }
 
-fn release_sort_key(raw: &str) -> SortKey {
-    let version = raw.parse::<Version>().ok();
-    SortKey::Release(version.map(|version| version.release()), raw.to_owned())
+fn version_sort_key(version_text: &str) -> SortKey {
+    let version = version_text.parse::<Version>().ok();
+    SortKey::Release(version.map(|version| version.release()), version_text.to_owned())
 }
 
-fn node_sort_key(tables: &Tables, node: &NodeRow, column: Column) -> SortKey {
+fn node_sort_key(tables: &ReportTables, node: &NodeRow, column: Column) -> SortKey {
     match column {
         Column::Pool => text_sort_key(node.pool.as_deref()),
         Column::Zone => text_sort_key(node.zone.as_deref()),
-        Column::Status => text_sort_key(Some(node_rows::status(node))),
-        Column::Kubelet | Column::Kubelets | Column::Patch => release_sort_key(node_rows::kubelet(node)),
-        Column::KubeProxy | Column::KubeProxies => release_sort_key(&node_rows::kube_proxy(node)),
+        Column::Status => text_sort_key(Some(node_rows::node_status_text(node))),
+        Column::Kubelet | Column::Kubelets | Column::Patch => {
+            version_sort_key(node_rows::kubelet_version_text(node))
+        }
+        Column::KubeProxy | Column::KubeProxies => {
+            version_sort_key(&node_rows::kube_proxy_versions_text(node))
+        }
         Column::Pair => SortKey::Number(node.pair_distance.map_or(0, usize::from)),
         Column::Now => SortKey::State(Some(node.now.state)),
         Column::Hop(place) => SortKey::State(node.hops.get(place).map(|cell| cell.state)),
-        Column::GoodUntil => SortKey::Until(tables.report.good_until.of_node(node)),
+        Column::GoodUntil => SortKey::Until(tables.report.good_until.newest_minor_supported_by_node(node)),
         Column::Cordoned => SortKey::Number(usize::from(node.cordoned)),
         Column::NotReady => SortKey::Number(usize::from(node.ready == Some(false))),
         Column::Node | Column::Nodes | Column::ToUpgrade | Column::Steps | Column::Why => {
@@ -343,7 +369,7 @@ fn node_sort_key(tables: &Tables, node: &NodeRow, column: Column) -> SortKey {
     }
 }
 
-fn pool_sort_key(tables: &Tables, pool_index: usize, column: Column) -> SortKey {
+fn pool_sort_key(tables: &ReportTables, pool_index: usize, column: Column) -> SortKey {
     let pool = &tables.pools[pool_index];
     match column {
         Column::Nodes => SortKey::Number(pool.row.nodes),
@@ -354,12 +380,13 @@ fn pool_sort_key(tables: &Tables, pool_index: usize, column: Column) -> SortKey 
         Column::Why => SortKey::Why(Reverse(pool.why)),
         Column::Now => SortKey::State(Some(pool.row.now)),
         Column::Hop(hop) => SortKey::State(pool.row.hops.get(hop).copied()),
-        Column::GoodUntil => SortKey::Until(
-            pool.row
+        Column::GoodUntil => SortKey::Until(pool.row.good_until.map(|own| {
+            tables
+                .report
                 .good_until
-                .map(|own| tables.report.good_until.of_pool(&pool.row, own)),
-        ),
-        Column::Patch => SortKey::Number(tables.nodes_below_patch(&pool.nodes).len()),
+                .newest_minor_supported_by_pool(&pool.row, own)
+        })),
+        Column::Patch => SortKey::Number(tables.node_names_below_target_patch(&pool.nodes).len()),
         Column::ToUpgrade => SortKey::Number(pool.to_upgrade),
         Column::Cordoned => SortKey::Number(pool.row.cordoned),
         Column::NotReady => SortKey::Number(pool.not_ready),
@@ -368,24 +395,27 @@ fn pool_sort_key(tables: &Tables, pool_index: usize, column: Column) -> SortKey 
     }
 }
 
-fn pair_sort_key(tables: &Tables, pair: &Pair, column: Column) -> SortKey {
+fn version_group_sort_key(tables: &ReportTables, group: &VersionGroup, column: Column) -> SortKey {
     let all = &tables.report.nodes;
     let count =
-        |is: fn(&NodeRow) -> bool| SortKey::Number(pair.nodes.iter().filter(|&&it| is(&all[it])).count());
+        |is: fn(&NodeRow) -> bool| SortKey::Number(group.nodes.iter().filter(|&&it| is(&all[it])).count());
     match column {
-        Column::Nodes => SortKey::Number(pair.nodes.len()),
+        Column::Nodes => SortKey::Number(group.nodes.len()),
         Column::Cordoned => count(|node| node.cordoned),
         Column::NotReady => count(|node| node.ready == Some(false)),
         // All nodes with the same versions have the same cells.
-        _ => pair.nodes.first().map_or(SortKey::Number(0), |first| {
+        _ => group.nodes.first().map_or(SortKey::Number(0), |first| {
             node_sort_key(tables, &all[*first], column)
         }),
     }
 }
 
-/// The worst state of some nodes today, and at each minor of the report.
-pub(super) fn worst_states_now_and_per_hop(report: &Report, nodes: &[usize]) -> (CellState, Vec<CellState>) {
-    let rows = || nodes.iter().map(|index| &report.nodes[*index]);
+/// The worst skew state among these nodes: today, and with the control plane at each minor version in `Report::columns`.
+pub(super) fn worst_skew_states_now_and_per_minor(
+    report: &Report,
+    node_indexes: &[usize],
+) -> (CellState, Vec<CellState>) {
+    let rows = || node_indexes.iter().map(|index| &report.nodes[*index]);
     let now = rows().map(|row| row.now.state).min();
     let hop = |place: usize| {
         let states = rows().filter_map(|row| row.hops.get(place));

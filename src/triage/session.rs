@@ -12,48 +12,48 @@ use ratatui::buffer::Buffer;
 
 use super::clipboard;
 use super::draw::Theme;
-use super::terminal::{Screen, copy_through_terminal};
+use super::terminal::{FullScreenTerminal, copy_to_clipboard_with_osc52};
 use crate::collect::update::Update;
 
 /// How many events may wait. An update contains a whole cluster, so a blocked terminal must not collect many.
 const MAX_QUEUED_EVENTS: usize = 4;
 
-/// A view that fills the screen; `F` is the content of an update.
+/// A view that fills the terminal. `F` is the cluster data that a live update delivers.
 pub trait FullScreen<F> {
-    fn press(&mut self, key: KeyEvent) -> Effect;
-    fn receive(&mut self, update: Update<F>);
-    fn show(&mut self, theme: &Theme, buffer: &mut Buffer);
+    fn handle_key_press(&mut self, key: KeyEvent) -> Effect;
+    fn receive_cluster_update(&mut self, update: Update<F>);
+    fn render(&mut self, theme: &Theme, buffer: &mut Buffer);
 
     /// Gives the view the current time, before each time that it is drawn.
-    fn tick(&mut self, _now: Instant) {}
+    fn set_current_time(&mut self, _now: Instant) {}
 
     /// Is called after an [`Effect::Copy`] if a clipboard program has taken the text.
-    fn confirm_copy(&mut self) {}
+    fn on_clipboard_copy_succeeded(&mut self) {}
 }
 
-/// An action that the view itself cannot do.
+/// What a view asks the terminal session to do after a key press, because it cannot do that itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// Only draw the screen.
+    /// Do nothing but redraw the screen.
     None,
-    /// Send a text to the terminal and to a clipboard program.
+    /// Copy this text to the clipboard, both through the terminal (OSC 52) and through a clipboard program.
     Copy(String),
-    /// Open the cluster with this index.
+    /// Open the view of the cluster with this index in the list of clusters.
     Open(usize),
     /// Return to the list of clusters.
     Back,
     Quit,
-    /// End after Ctrl-C.
+    /// End the program, because the user has pressed Ctrl-C.
     Interrupt,
-    /// Stop until the shell continues the program.
+    /// Suspend the program (Ctrl-Z) until the shell continues it.
     Suspend,
 }
 
 /// Why a view was closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum CloseReason {
     Quit,
-    /// The user opens the cluster with this index.
+    /// The user opens the cluster with this index in the list of clusters.
     Open(usize),
     /// The user returns to the list of clusters.
     Back,
@@ -73,14 +73,14 @@ enum Event<F> {
     Lost(io::Error),
 }
 
-/// Sends updates to one view.
+/// Sends the updates of a live cluster from another thread to one full-screen view.
 #[derive(Debug)]
-pub(crate) struct Feed<F> {
+pub(crate) struct UpdateSender<F> {
     sender: SyncSender<Event<F>>,
     view: Weak<()>,
 }
 
-impl<F> Feed<F> {
+impl<F> UpdateSender<F> {
     /// Sends an update to the view. Returns false if the view has been closed.
     pub(crate) fn send(&self, update: Update<F>) -> bool {
         self.view.strong_count() > 0 && self.sender.send(Event::Update(self.view.clone(), update)).is_ok()
@@ -88,22 +88,23 @@ impl<F> Feed<F> {
 }
 
 /// The terminal in full-screen mode. It is restored when this is dropped.
-pub struct Session<F> {
-    screen: Screen,
+pub struct TerminalSession<F> {
+    screen: FullScreenTerminal,
     theme: Theme,
     sender: SyncSender<Event<F>>,
     events: Receiver<Event<F>>,
-    /// Identifies the view that is shown next, so that no update reaches the view of another cluster.
+    /// A token for the view that is shown next. Updates carry a weak reference to it, so that none reaches the view of
+    /// another cluster.
     view: Arc<()>,
 }
 
-impl<F: Send + 'static> Session<F> {
+impl<F: Send + 'static> TerminalSession<F> {
     pub fn start(theme: Theme) -> io::Result<Self> {
         let (sender, events) = sync_channel(MAX_QUEUED_EVENTS);
-        let screen = Screen::enter()?;
+        let screen = FullScreenTerminal::enter()?;
         #[cfg(unix)]
-        listen_to_signals(sender.clone())?;
-        listen_to_terminal(sender.clone());
+        forward_signals_in_background(sender.clone())?;
+        forward_terminal_events_in_background(sender.clone());
         Ok(Self {
             screen,
             theme,
@@ -113,22 +114,22 @@ impl<F: Send + 'static> Session<F> {
         })
     }
 
-    /// The feed of the view that is shown next.
-    pub(crate) fn feed_for_next_view(&self) -> Feed<F> {
-        Feed {
+    /// A sender whose cluster updates reach only the view that is shown next.
+    pub(crate) fn update_sender_for_next_view(&self) -> UpdateSender<F> {
+        UpdateSender {
             sender: self.sender.clone(),
             view: Arc::downgrade(&self.view),
         }
     }
 
     /// Shows a view until it is closed.
-    pub fn show(&mut self, view: &mut dyn FullScreen<F>) -> io::Result<End> {
+    pub fn show(&mut self, view: &mut dyn FullScreen<F>) -> io::Result<CloseReason> {
         let _open = std::mem::take(&mut self.view);
         loop {
-            view.tick(Instant::now());
+            view.set_current_time(Instant::now());
             self.screen.terminal.draw(|frame| {
                 if !frame.area().is_empty() {
-                    view.show(&self.theme, frame.buffer_mut());
+                    view.render(&self.theme, frame.buffer_mut());
                 }
             })?;
             // The age of a stale cluster changes every second.
@@ -148,30 +149,30 @@ impl<F: Send + 'static> Session<F> {
 fn handle_event<F>(
     event: Event<F>,
     view: &mut dyn FullScreen<F>,
-    screen: &mut Screen,
-) -> io::Result<Option<End>> {
+    screen: &mut FullScreenTerminal,
+) -> io::Result<Option<CloseReason>> {
     match event {
-        Event::Key(key) => match view.press(key) {
+        Event::Key(key) => match view.handle_key_press(key) {
             Effect::None => {}
             Effect::Copy(text) => {
-                copy_through_terminal(&text)?;
+                copy_to_clipboard_with_osc52(&text)?;
                 if clipboard::copy_to_clipboard(&text) {
-                    view.confirm_copy();
+                    view.on_clipboard_copy_succeeded();
                 }
             }
-            Effect::Open(index) => return Ok(Some(End::Open(index))),
-            Effect::Back => return Ok(Some(End::Back)),
-            Effect::Quit => return Ok(Some(End::Quit)),
-            Effect::Interrupt => return Ok(Some(End::Interrupted)),
-            Effect::Suspend => suspend(screen)?,
+            Effect::Open(index) => return Ok(Some(CloseReason::Open(index))),
+            Effect::Back => return Ok(Some(CloseReason::Back)),
+            Effect::Quit => return Ok(Some(CloseReason::Quit)),
+            Effect::Interrupt => return Ok(Some(CloseReason::Interrupted)),
+            Effect::Suspend => suspend_process_until_continued(screen)?,
         },
         #[cfg(unix)]
-        Event::Signal(signal_hook::consts::SIGTSTP) => suspend(screen)?,
+        Event::Signal(signal_hook::consts::SIGTSTP) => suspend_process_until_continued(screen)?,
         #[cfg(unix)]
-        Event::Signal(signal_hook::consts::SIGCONT) => screen.reenter()?,
+        Event::Signal(signal_hook::consts::SIGCONT) => screen.reenter_after_suspend()?,
         #[cfg(unix)]
-        Event::Signal(signal) => return Ok(Some(End::Signal(signal))),
-        Event::Update(of, update) if of.strong_count() > 0 => view.receive(update),
+        Event::Signal(signal) => return Ok(Some(CloseReason::Signal(signal))),
+        Event::Update(of, update) if of.strong_count() > 0 => view.receive_cluster_update(update),
         Event::Update(..) | Event::Resize => {}
         Event::Lost(error) => return Err(error),
     }
@@ -180,20 +181,20 @@ fn handle_event<F>(
 
 /// Stops the program after Ctrl-Z, and restores the screen when the shell continues it.
 #[cfg(unix)]
-fn suspend(screen: &mut Screen) -> io::Result<()> {
+fn suspend_process_until_continued(screen: &mut FullScreenTerminal) -> io::Result<()> {
     super::terminal::restore_terminal();
     signal_hook::low_level::emulate_default_handler(signal_hook::consts::SIGTSTP)?;
-    screen.reenter()
+    screen.reenter_after_suspend()
 }
 
 #[cfg(not(unix))]
 #[expect(clippy::unnecessary_wraps, reason = "it can fail on Unix")]
-fn suspend(_screen: &mut Screen) -> io::Result<()> {
+fn suspend_process_until_continued(_screen: &mut FullScreenTerminal) -> io::Result<()> {
     Ok(())
 }
 
 #[cfg(unix)]
-fn listen_to_signals<F: Send + 'static>(sender: SyncSender<Event<F>>) -> io::Result<()> {
+fn forward_signals_in_background<F: Send + 'static>(sender: SyncSender<Event<F>>) -> io::Result<()> {
     use signal_hook::consts::{SIGCONT, SIGHUP, SIGINT, SIGTERM, SIGTSTP};
     let mut signals = signal_hook::iterator::Signals::new([SIGTERM, SIGHUP, SIGINT, SIGTSTP, SIGCONT])?;
     thread::spawn(move || {
@@ -206,7 +207,7 @@ fn listen_to_signals<F: Send + 'static>(sender: SyncSender<Event<F>>) -> io::Res
     Ok(())
 }
 
-fn listen_to_terminal<F: Send + 'static>(sender: SyncSender<Event<F>>) {
+fn forward_terminal_events_in_background<F: Send + 'static>(sender: SyncSender<Event<F>>) {
     thread::spawn(move || {
         loop {
             let event = match crossterm::event::read() {

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::progress::Progress;
+use super::progress::NodeChangeTracker;
 use super::rows::Column;
-use super::tables::PairVersions;
+use super::tables::KubeletAndProxyVersions;
 use super::what_if::WhatIf;
 use crate::policy::question::Target;
 use crate::render::Format;
 
-/// The panes, in the order of their numbers.
+/// The tabs of the full-screen view, in the order of their keys, 1 to 5.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Tab {
     Pools,
@@ -38,19 +38,20 @@ impl Tab {
         }
     }
 
-    pub(super) const fn index(self) -> usize {
+    pub(super) const fn position_in_tab_bar(self) -> usize {
         self as usize
     }
 }
 
-/// The content of a list.
+/// What a tab of the full-screen view shows: one of the lists, or the details of a row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Screen {
     Pools,
-    /// The versions in a pool.
+    /// The combinations of kubelet and kube-proxy versions in the pool with this name; `None` is the nodes without a
+    /// pool.
     Versions(Option<String>),
-    /// The nodes of a pool with one pair of versions, or all nodes.
-    Nodes(Option<(Option<String>, PairVersions)>),
+    /// A list of nodes: those of the named pool that run these kubelet and kube-proxy versions, or all nodes for `None`.
+    Nodes(Option<(Option<String>, KubeletAndProxyVersions)>),
     Plan,
     ControlPlane,
     NotAssessed,
@@ -58,7 +59,7 @@ pub(super) enum Screen {
     Detail,
 }
 
-/// A screen, and the position in it.
+/// A screen that the user has opened, with its cursor and scroll position. Each tab has a stack of them, which Esc pops.
 #[derive(Clone, Debug)]
 pub(super) struct StackedScreen {
     pub(super) screen: Screen,
@@ -85,53 +86,53 @@ impl StackedScreen {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Sort {
+pub(super) struct SortOrder {
     pub(super) column: Column,
     pub(super) descending: bool,
 }
 
 /// An open dialog, which receives the keys.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Overlay {
+pub(super) enum Dialog {
     Help {
         scroll: usize,
     },
-    Marks {
+    WhatIfList {
         cursor: usize,
     },
-    Formats {
+    ExportFormat {
         cursor: usize,
-        /// Whether the cluster with the what-ifs and the walked steps was chosen instead of today's.
+        /// Whether to export the cluster with the what-ifs and the previewed plan steps, instead of the real one.
         is_hypothetical: bool,
     },
-    /// The dialog that asks for the minor of an assumption.
-    Minor {
+    /// The dialog that asks which minor version a new what-if assumes.
+    WhatIfMinor {
         of: WhatIf,
     },
-    Path {
-        what: Export,
+    ExportPath {
+        what: ExportContent,
         text: String,
     },
     /// The dialog that asks whether to replace an existing file.
-    Replace {
-        what: Export,
+    ConfirmOverwrite {
+        what: ExportContent,
         text: String,
     },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Export {
+pub(super) enum ExportContent {
     Report { format: Format, is_hypothetical: bool },
-    Selected,
+    SelectedNodeNames,
 }
 
-/// Whether the data is up to date.
+/// Whether the cluster data on the screen is kept up to date, was read only once, or has gone stale.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Freshness {
     /// The cluster was read once: a dump or the example.
     #[default]
     Once,
-    /// A live cluster is followed, and no change is missing.
+    /// A live cluster is watched or polled, and the data is up to date.
     Followed,
     Stale {
         seconds: u64,
@@ -139,9 +140,9 @@ pub(super) enum Freshness {
     },
 }
 
-/// The initial state from the command line.
+/// The initial state of the full-screen view, from the command line.
 #[derive(Clone, Debug, Default)]
-pub struct Start {
+pub struct InitialState {
     pub target: Option<Target>,
     pub assume: Vec<crate::inventory::assumption::Assumption>,
     pub only_problems: bool,
@@ -156,39 +157,42 @@ pub struct Start {
 /// The whole state of the view, except the reports.
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
-pub(super) struct State {
+pub(super) struct ViewState {
     pub(super) target: Option<Target>,
-    /// The assumptions. They can be undone, the last one first.
-    pub(super) marks: Vec<WhatIf>,
-    /// How many plan steps count as done.
-    pub(super) walk: usize,
+    /// The versions that the user assumes for nodes or components. They can be undone, the last one first.
+    pub(super) what_ifs: Vec<WhatIf>,
+    /// How many steps of the plan the user previews: the cluster is shown as if they were done.
+    pub(super) previewed_steps: usize,
     pub(super) tab: Tab,
-    /// The opened screens of each pane; never empty.
-    pub(super) levels: [Vec<StackedScreen>; 5],
+    /// For each tab, the stack of screens that the user has opened, with the visible one last; never empty.
+    pub(super) screen_stacks: [Vec<StackedScreen>; 5],
     pub(super) filter: String,
     /// Whether the user is typing the filter, so that keys are added to it.
     pub(super) is_filtering: bool,
     pub(super) only_problems: bool,
     /// The sort order of the lists of pools, versions and nodes; by default the worst first.
-    pub(super) sorts: [Option<Sort>; 3],
-    /// The place of each pool of the real cluster. A what-if or a walk through the plan does not move the rows.
+    pub(super) sorts: [Option<SortOrder>; 3],
+    /// The position of each pool, by name, in the list without what-ifs. It keeps the rows in place when the user adds a
+    /// what-if or previews plan steps.
     pub(super) pool_order: BTreeMap<Option<String>, usize>,
-    /// The commands that the row had at the last key, if that key was `y`.
+    /// The commands of the row under the cursor when the copy key `y` was last pressed; `None` after any other key. The
+    /// next `y` compares them to notice that a live update has changed the plan.
     pub(super) commands: Option<Vec<String>>,
-    /// How often `y` has copied one of the row's commands. Each time it copies the next.
+    /// How many commands of the row under the cursor the key `y` has copied in succession. Each press copies the next
+    /// one.
     pub(super) copies: usize,
     /// The names of the selected nodes.
     pub(super) selected: BTreeSet<String>,
-    pub(super) overlay: Option<Overlay>,
-    /// The message about the last key, or about the connection.
+    pub(super) overlay: Option<Dialog>,
+    /// The message in the footer: the result of the last key press, or a notice about the connection.
     pub(super) message: Option<Message>,
     pub(super) freshness: Freshness,
     /// Whether the cluster is listed repeatedly, because it cannot be watched.
     pub(super) is_polled: bool,
     /// How the nodes have changed since the view was opened; `None` until the cluster changes.
-    pub(super) progress: Option<Progress>,
+    pub(super) progress: Option<NodeChangeTracker>,
     pub(super) is_in_fleet: bool,
-    /// The names of the clusters in the fleet. A shortened name of this cluster must differ from the others.
+    /// The names of all clusters in the list that this one was opened from. Its shortened name must differ from theirs.
     pub(super) fleet: Vec<String>,
     pub(super) size: (u16, u16),
 }
@@ -201,15 +205,15 @@ pub(super) struct Message {
     pub(super) until: Option<std::time::Instant>,
 }
 
-impl State {
-    pub(super) fn new(start: Start) -> Self {
+impl ViewState {
+    pub(super) fn new(start: InitialState) -> Self {
         let level = |screen| vec![StackedScreen::new(screen)];
         Self {
             target: start.target,
-            marks: start.assume.into_iter().map(WhatIf::from_assumption).collect(),
-            walk: 0,
+            what_ifs: start.assume.into_iter().map(WhatIf::from_assumption).collect(),
+            previewed_steps: 0,
             tab: Tab::Pools,
-            levels: [
+            screen_stacks: [
                 level(Screen::Pools),
                 level(Screen::Nodes(None)),
                 level(Screen::Plan),
@@ -235,29 +239,31 @@ impl State {
         }
     }
 
-    /// Whether the cluster that is shown is not the real one.
+    /// Whether the cluster is shown with what-ifs or after previewed plan steps, and so not as it really is.
     pub(super) fn shows_hypothetical_cluster(&self) -> bool {
-        self.walk > 0 || !self.marks.is_empty()
+        self.previewed_steps > 0 || !self.what_ifs.is_empty()
     }
 
-    pub(super) fn levels(&self) -> &[StackedScreen] {
-        &self.levels[self.tab.index()]
+    pub(super) fn screen_stack_of_current_tab(&self) -> &[StackedScreen] {
+        &self.screen_stacks[self.tab.position_in_tab_bar()]
     }
 
-    /// The visible level.
-    pub(super) fn level(&self) -> &StackedScreen {
-        self.levels().last().expect("a tab has a level")
+    /// The screen that the user sees: the last one opened in the current tab.
+    pub(super) fn top_screen(&self) -> &StackedScreen {
+        self.screen_stack_of_current_tab()
+            .last()
+            .expect("a tab has a level")
     }
 
-    pub(super) fn level_mut(&mut self) -> &mut StackedScreen {
-        self.levels[self.tab.index()]
+    pub(super) fn top_screen_mut(&mut self) -> &mut StackedScreen {
+        self.screen_stacks[self.tab.position_in_tab_bar()]
             .last_mut()
             .expect("a tab has a level")
     }
 
-    /// The level with the visible list. For details, it is the one that they were opened from.
-    pub(super) fn visible_list_level(&self) -> &StackedScreen {
-        let levels = self.levels();
+    /// The screen with the current list. If details are open, it is the list that they were opened from.
+    pub(super) fn visible_list_screen(&self) -> &StackedScreen {
+        let levels = self.screen_stack_of_current_tab();
         match levels {
             [
                 ..,
@@ -267,7 +273,7 @@ impl State {
                     ..
                 },
             ] => list,
-            _ => self.level(),
+            _ => self.top_screen(),
         }
     }
 }

@@ -12,15 +12,15 @@ use crossterm::terminal::{EnterAlternateScreen, LeaveAlternateScreen, disable_ra
 use ratatui::Terminal;
 use ratatui::backend::CrosstermBackend;
 
-/// Whether the view uses the terminal.
+/// Whether the terminal is in raw, full-screen mode, and so must be restored.
 static IS_TAKEN: AtomicBool = AtomicBool::new(false);
 
 /// The terminal; it is restored when this is dropped.
-pub(super) struct Screen {
+pub(super) struct FullScreenTerminal {
     pub(super) terminal: Terminal<CrosstermBackend<Stdout>>,
 }
 
-impl Screen {
+impl FullScreenTerminal {
     pub(super) fn enter() -> io::Result<Self> {
         restore_terminal_on_panic();
         enter_full_screen()?;
@@ -35,7 +35,7 @@ impl Screen {
 
     /// Sets the terminal up again after another program has used it.
     #[cfg(unix)]
-    pub(super) fn reenter(&mut self) -> io::Result<()> {
+    pub(super) fn reenter_after_suspend(&mut self) -> io::Result<()> {
         restore_terminal();
         enter_full_screen()?;
         // `clear` would ask the terminal for the cursor's position, and the answer would arrive among the keys.
@@ -44,7 +44,7 @@ impl Screen {
     }
 }
 
-impl Drop for Screen {
+impl Drop for FullScreenTerminal {
     fn drop(&mut self) {
         restore_terminal();
     }
@@ -82,7 +82,7 @@ fn restore_terminal_on_panic() {
 }
 
 /// Asks the user's own terminal to copy a text, also over SSH.
-pub(super) fn copy_through_terminal(text: &str) -> io::Result<()> {
+pub(super) fn copy_to_clipboard_with_osc52(text: &str) -> io::Result<()> {
     let text = base64::engine::general_purpose::STANDARD.encode(text);
     let mut out = stdout().lock();
     write!(out, "\u{1b}]52;c;{text}\u{7}")?;

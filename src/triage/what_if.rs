@@ -25,14 +25,14 @@ impl WhatIf {
         }
     }
 
-    pub(super) fn for_nodes(names: Vec<String>, minor: Minor) -> Self {
-        let what = match names.as_slice() {
+    pub(super) fn for_nodes(node_names: Vec<String>, minor: Minor) -> Self {
+        let what = match node_names.as_slice() {
             [one] => format!("node/{one}"),
-            many => sentences::count(many.len(), "node"),
+            many => sentences::count_with_noun(many.len(), "node"),
         };
         Self {
             what,
-            selectors: names.into_iter().map(NodeSelector::Node).collect(),
+            selectors: node_names.into_iter().map(NodeSelector::Node).collect(),
             minor,
         }
     }
@@ -53,7 +53,7 @@ impl WhatIf {
     }
 }
 
-pub(super) fn assumptions(what_ifs: &[WhatIf]) -> Vec<Assumption> {
+pub(super) fn assumptions_of_what_ifs(what_ifs: &[WhatIf]) -> Vec<Assumption> {
     what_ifs.iter().flat_map(WhatIf::assumptions).collect()
 }
 
@@ -61,6 +61,6 @@ pub(super) fn assumptions(what_ifs: &[WhatIf]) -> Vec<Assumption> {
 pub(super) fn format_as_assume_flags(what_ifs: &[WhatIf]) -> String {
     // The minor and most selectors need no quotes.
     let flag = |one: Assumption| format!("--assume {}={}", shell_word(&one.selector.to_string()), one.minor);
-    let flags: Vec<String> = assumptions(what_ifs).into_iter().map(flag).collect();
+    let flags: Vec<String> = assumptions_of_what_ifs(what_ifs).into_iter().map(flag).collect();
     flags.join(" ")
 }

@@ -11,20 +11,21 @@ use crate::report::{Evidence, Judgement, NodeRow};
 pub(super) struct BlockReasons {
     kubelet: bool,
     kube_proxy: bool,
-    /// Whether a kubelet and its kube-proxy are too far apart.
-    pair: bool,
+    /// Whether the versions of a node's kubelet and kube-proxy are too far apart.
+    kubelet_proxy_skew: bool,
     risk: bool,
-    /// Whether a kube-proxy is upgraded with its node.
+    /// Whether one of the nodes has a kube-proxy that is upgraded with the node, and not by a workload such as a
+    /// DaemonSet.
     has_static_proxy: bool,
 }
 
-/// The nodes with a pair finding or a risk.
-pub(super) struct FlaggedNodes<'a> {
+/// The names of the nodes whose kubelet and kube-proxy are too far apart, and of those that a risk names.
+pub(super) struct NodesWithPairSkewOrRisk<'a> {
     apart: HashSet<&'a str>,
     at_risk: HashSet<&'a str>,
 }
 
-impl<'a> FlaggedNodes<'a> {
+impl<'a> NodesWithPairSkewOrRisk<'a> {
     pub(super) fn from_report(report: &'a Judgement) -> Self {
         let pairs = report
             .findings
@@ -44,15 +45,15 @@ impl BlockReasons {
     pub(super) fn of_nodes<'a>(
         report: &Judgement,
         nodes: impl Iterator<Item = &'a NodeRow>,
-        flagged: &FlaggedNodes<'_>,
+        nodes_with_skew_or_risk: &NodesWithPairSkewOrRisk<'_>,
     ) -> Self {
         let columns = if report.target.is_some() { usize::MAX } else { 1 };
         let (mut why, mut keys) = (Self::default(), HashSet::default());
         for node in nodes {
             let cells = std::iter::once(&node.now).chain(node.hops.iter().take(columns));
             keys.extend(cells.flat_map(|cell| &cell.reasons));
-            why.pair |= flagged.apart.contains(node.name.as_str());
-            why.risk |= flagged.at_risk.contains(node.name.as_str());
+            why.kubelet_proxy_skew |= nodes_with_skew_or_risk.apart.contains(node.name.as_str());
+            why.risk |= nodes_with_skew_or_risk.at_risk.contains(node.name.as_str());
             why.has_static_proxy |= node.kube_proxy.iter().any(|proxy| proxy.workload.is_none());
         }
         for rule in keys.into_iter().filter_map(|key| rules::named(key)) {
@@ -65,12 +66,12 @@ impl BlockReasons {
     }
 
     /// Whether the pool's kubelets are fine, and its kube-proxies are not and belong to a DaemonSet.
-    pub(super) fn is_only_daemon_set_proxy(self) -> bool {
+    pub(super) fn blocks_only_by_kube_proxy_daemon_set(self) -> bool {
         self.kube_proxy && !self.kubelet && !self.has_static_proxy
     }
 
     pub(super) fn involves_kube_proxy(self) -> bool {
-        self.kube_proxy || self.pair
+        self.kube_proxy || self.kubelet_proxy_skew
     }
 
     /// Whether the pool holds up the upgrade because of a version, and not only because of a risk.
@@ -79,12 +80,12 @@ impl BlockReasons {
     }
 
     /// The reasons as text, such as "kubelet, risk"; empty if there is no reason.
-    pub(super) fn text(self) -> String {
+    pub(super) fn comma_separated_text(self) -> String {
         let skew = match (self.kubelet, self.kube_proxy) {
             (true, true) => Some("kubelet, proxy"),
             (true, false) => Some("kubelet"),
             (false, true) => Some("kube-proxy"),
-            (false, false) => self.pair.then_some("pair"),
+            (false, false) => self.kubelet_proxy_skew.then_some("pair"),
         };
         let words: Vec<&str> = skew.into_iter().chain(self.risk.then_some("risk")).collect();
         words.join(", ")

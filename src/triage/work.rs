@@ -2,21 +2,21 @@
 
 use std::collections::BTreeSet;
 
-use super::state::State;
-use super::tables::{Pool, Tables};
+use super::state::ViewState;
+use super::tables::{PoolSummary, ReportTables};
 use crate::advice::{Part, PoolMove, StepAdvice, Subject, Task};
 use crate::inventory::component::Component;
 use crate::plan::steps::{Step, StepKind};
 use crate::report::{Assumed, Judgement};
 
-/// What one step does, to one pool or to all.
+/// The tasks (instructions and commands) of one step of the upgrade plan, for one pool or for all.
 pub(super) struct StepTasks<'a> {
     /// The report whose plan has the step.
     pub(super) report: &'a Judgement,
     pub(super) step: &'a Step,
     pub(super) moves: Option<&'a PoolMove>,
     pub(super) tasks: Vec<&'a Task>,
-    /// The warnings of these tasks that a runbook has only at another pool or step.
+    /// The warnings that apply to these tasks, but that the runbook prints only once, at an earlier pool or step.
     pub(super) notes: Option<Part>,
 }
 
@@ -32,15 +32,16 @@ impl<'a> StepTasks<'a> {
         }
     }
 
-    /// What a step does to one pool. `None` for the pool means the nodes without one.
+    /// The tasks of a plan step that concern one pool. `None` for the pool means the nodes without one.
     pub(super) fn of_step_for_pool(report: &'a Judgement, step: &'a Step, pool: Option<&str>) -> Self {
         let mut work = Self::of_whole_step(report, step);
         // A DaemonSet or a control plane is upgraded for all pools at once, and a task without nodes is for all of them.
         if step.kind == StepKind::Kubelets {
-            work.tasks.retain(|task| task.moves_pool(pool) != Some(false));
+            work.tasks
+                .retain(|task| task.moves_nodes_of_pool(pool) != Some(false));
         }
         let mut shown: BTreeSet<&String> = BTreeSet::new();
-        for (_, part) in work.parts() {
+        for (_, part) in work.instructions_and_commands() {
             if let Part::Instruction(lines) = part {
                 shown.extend(lines);
             }
@@ -54,7 +55,7 @@ impl<'a> StepTasks<'a> {
     }
 
     /// The instructions and commands of the tasks, in order.
-    pub(super) fn parts(&self) -> impl Iterator<Item = (&'a Task, &'a Part)> {
+    pub(super) fn instructions_and_commands(&self) -> impl Iterator<Item = (&'a Task, &'a Part)> {
         self.tasks
             .iter()
             .flat_map(|&task| task.parts().iter().map(move |part| (task, part)))
@@ -67,18 +68,20 @@ impl<'a> StepTasks<'a> {
         all.filter(|line| self.tasks.iter().any(|task| task.recovery.contains(line)))
     }
 
-    pub(super) fn command_blocks(&self) -> Vec<(&'a Task, &'a str)> {
-        let blocks = self.parts().filter_map(|(task, part)| match part {
-            Part::Block(block) => Some((task, block.as_str())),
-            Part::Instruction(_) => None,
-        });
+    pub(super) fn command_blocks_with_their_task(&self) -> Vec<(&'a Task, &'a str)> {
+        let blocks = self
+            .instructions_and_commands()
+            .filter_map(|(task, part)| match part {
+                Part::Block(block) => Some((task, block.as_str())),
+                Part::Instruction(_) => None,
+            });
         blocks.collect()
     }
 
-    /// Why the commands should not be run now: they may be wrong, or today's runbook may put something else before them.
-    /// `None` if there is no such reason, or no command.
+    /// Why the user should not run this step's commands now, such as that an earlier step comes first, or that they rest
+    /// on assumed versions or on a table of nodes and may be wrong. `None` if there is no such reason, or no command.
     pub(super) fn reason_not_to_run_now(&self) -> Option<&'static str> {
-        let blocks = self.command_blocks();
+        let blocks = self.command_blocks_with_their_task();
         let drains = || blocks.iter().any(|(_, block)| block.contains("kubectl drain "));
         if blocks.is_empty() {
             None
@@ -99,7 +102,7 @@ impl<'a> StepTasks<'a> {
 }
 
 /// The name of the pool or node that a task is for.
-pub(super) fn task_subject_name<'a>(task: &'a Task, no_pool_label: &'a str) -> Option<&'a str> {
+pub(super) fn pool_or_node_name_of_task<'a>(task: &'a Task, no_pool_label: &'a str) -> Option<&'a str> {
     match task.subject() {
         Subject::Node(name) => Some(name),
         Subject::Pool => task.pool().or(Some(no_pool_label)),
@@ -107,21 +110,22 @@ pub(super) fn task_subject_name<'a>(task: &'a Task, no_pool_label: &'a str) -> O
     }
 }
 
-/// Whether a block changes nothing, so that the work is in the instruction before it.
-pub(super) fn only_waits(command_block: &str) -> bool {
+/// Whether a block of shell commands only checks variables or runs `kubectl skew wait`. The actual work is then in the
+/// instruction before it.
+pub(super) fn is_wait_only_command(command_block: &str) -> bool {
     command_block
         .lines()
         .all(|line| line.starts_with(": ") || line.starts_with("kubectl skew wait "))
 }
 
 /// The steps for a pool, after the first `steps_done` steps of the plan.
-pub(super) fn steps_for_pool<'a>(
+pub(super) fn remaining_steps_for_pool<'a>(
     report: &'a Judgement,
     pool: Option<&'a str>,
     steps_done: usize,
 ) -> impl Iterator<Item = StepTasks<'a>> {
     let steps = report
-        .whole_plan()
+        .plan_including_patch_steps()
         .into_iter()
         .flat_map(|plan| &plan.steps)
         .skip(steps_done);
@@ -129,26 +133,32 @@ pub(super) fn steps_for_pool<'a>(
     own.map(move |step| StepTasks::of_step_for_pool(report, step, pool))
 }
 
-/// The step of the real cluster that makes a pool's what-if true, or why there is none; `None` if the pool has no
-/// what-if. Only the pool's next step counts, because the command of a later one would break the order of the plan.
-pub(super) fn step_that_realizes_what_if<'a>(
-    (real, base): (&'a Tables, &Tables),
-    pool: &Pool,
-    state: &State,
+/// The step in the real cluster's plan that upgrades a pool to the version that the user assumes for it, or why there is
+/// none; `None` if no version is assumed for the pool. Only the pool's next step counts, because the command of a later
+/// one would break the order of the plan.
+pub(super) fn plan_step_reaching_assumed_version<'a>(
+    (real_report, what_if_report): (&'a ReportTables, &ReportTables),
+    pool: &PoolSummary,
+    state: &ViewState,
 ) -> Option<Result<StepTasks<'a>, String>> {
-    let pool = real.pool(pool.row.name.as_deref()).filter(|_| state.walk == 0)?;
+    let pool = real_report
+        .find_pool(pool.row.name.as_deref())
+        .filter(|_| state.previewed_steps == 0)?;
     let is_of_proxies = |assumed: &Assumed| assumed.selector == Component::KubeProxy.name();
-    let assumed = base.report.assumed.iter().rfind(|assumed| {
-        let mut names = pool.nodes.iter().map(|index| &real.report.nodes[*index].name);
+    let assumed = what_if_report.report.assumed.iter().rfind(|assumed| {
+        let mut names = pool
+            .nodes
+            .iter()
+            .map(|index| &real_report.report.nodes[*index].name);
         names.any(|name| assumed.nodes.binary_search(name).is_ok())
-            && (!is_of_proxies(assumed) || pool.why.is_only_daemon_set_proxy())
+            && (!is_of_proxies(assumed) || pool.why.blocks_only_by_kube_proxy_daemon_set())
     })?;
     let (what, minor) = if is_of_proxies(assumed) {
         ("kube-proxy".to_owned(), assumed.minor)
     } else {
         (format!("pool {}", pool.name), assumed.minor)
     };
-    let mut steps = steps_for_pool(&real.report, pool.row.name.as_deref(), 0);
+    let mut steps = remaining_steps_for_pool(&real_report.report, pool.row.name.as_deref(), 0);
     let next = steps.find(|work| is_of_proxies(assumed) || work.step.kind != StepKind::KubeProxy);
     Some(match next {
         Some(work) if work.step.to == minor => Ok(work),
@@ -156,7 +166,7 @@ pub(super) fn step_that_realizes_what_if<'a>(
             "the plan takes {what} to {} in step {}, not to {minor}",
             step.to, step.number
         )),
-        None if real.report.target.is_none() && real.report.reached().is_none() => {
+        None if real_report.report.target.is_none() && real_report.report.reached().is_none() => {
             Err("there is no plan: Right chooses a target".to_owned())
         }
         None => Err(format!("no step of the plan takes {what} to {minor}")),

@@ -9,21 +9,22 @@ use crate::inventory::release::Release;
 use crate::inventory::selector::{NodeSelector, SelectorError};
 use crate::inventory::version::{Minor, Version};
 
-use crate::typed_words::nearest;
+use crate::typed_words::most_similar_word;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Condition {
     text: String,
-    pub(crate) subject: Subject,
-    /// The selectors that a node must all match. None of them is a component.
-    pub(crate) nodes: Vec<NodeSelector>,
+    pub(crate) subject: ConditionSubject,
+    /// The selectors (`node/NAME`, `pool/NAME`, a label) that a node must all match. None of them is a
+    /// `NodeSelector::Component`.
+    pub(crate) node_selectors: Vec<NodeSelector>,
     pub(crate) goal: Release,
 }
 
 /// The kind of objects that a condition is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Subject {
-    /// Kubelets with their static kube-proxies.
+pub(crate) enum ConditionSubject {
+    /// The kubelets of nodes, and the kube-proxies that run on them as static pods.
     Nodes,
     Component(Component),
     /// The kube-proxies of this DaemonSet.
@@ -40,7 +41,7 @@ pub(crate) enum ConditionError {
     Version(String),
     #[error("{0} is too old to wait for; an unquoted YAML {0}0 reads as {0}, so quote it: \"{0}0\"")]
     LostZero(Minor),
-    #[error("\"{}\" is not a selector: {}", .term.escape_debug(), selector_hint(.term))]
+    #[error("\"{}\" is not a selector: {}", .term.escape_debug(), hint_for_invalid_selector(.term))]
     Selector { term: String },
     #[error(transparent)]
     Label(SelectorError),
@@ -50,8 +51,8 @@ pub(crate) enum ConditionError {
     Several(String),
 }
 
-fn selector_hint(term: &str) -> String {
-    match nearest(term, Subject::one_word_names()) {
+fn hint_for_invalid_selector(term: &str) -> String {
+    match most_similar_word(term, ConditionSubject::one_word_names()) {
         Some(near) if !term.contains('/') => format!("did you mean {near}? For a pool write pool/NAME"),
         _ => {
             "use node/NAME, pool/NAME, a label KEY=VALUE, daemonset/NAME, nodes, control-plane or a component"
@@ -60,8 +61,8 @@ fn selector_hint(term: &str) -> String {
     }
 }
 
-impl Subject {
-    /// The names of the subjects that are written as one word, such as `control-plane`.
+impl ConditionSubject {
+    /// The words that name what a condition waits for without a `/NAME`, such as `control-plane`, `nodes` or `kubelet`.
     pub(crate) fn one_word_names() -> impl Iterator<Item = &'static str> {
         let components = Component::PODS.into_iter().chain([Component::Kubelet]);
         ["control-plane", "nodes"]
@@ -69,7 +70,7 @@ impl Subject {
             .chain(components.map(Component::name))
     }
 
-    fn parse_term(term: &str) -> Option<Self> {
+    fn parse_selector_term(term: &str) -> Option<Self> {
         match term.split_once('/') {
             Some(("daemonset" | "daemonsets" | "ds", name)) if !name.is_empty() && !name.contains('=') => {
                 Some(Self::DaemonSet(name.to_owned()))
@@ -89,7 +90,7 @@ impl FromStr for Condition {
     fn from_str(text: &str) -> Result<Self, ConditionError> {
         let parts = text.rsplit_once('=');
         let (selector, goal) = parts
-            .and_then(|(selector, version)| Some((selector, parse_goal(version)?)))
+            .and_then(|(selector, version)| Some((selector, parse_awaited_version(version)?)))
             .ok_or_else(|| ConditionError::Version(text.to_owned()))?;
         // YAML turns an unquoted 1.40 into 1.4, which every cluster has passed.
         if !goal.has_patch() && goal.minor < Minor::new(5) {
@@ -100,7 +101,7 @@ impl FromStr for Condition {
             if term.strip_suffix('*').unwrap_or(term).contains('*') {
                 return Err(ConditionError::Wildcard(term.to_owned()));
             }
-            match (Subject::parse_term(term), term.parse()) {
+            match (ConditionSubject::parse_selector_term(term), term.parse()) {
                 (Some(subject), _) => subjects.push(subject),
                 (None, Ok(NodeSelector::Component(_)) | Err(SelectorError::NodeSelector(_))) => {
                     return Err(ConditionError::Selector {
@@ -120,8 +121,8 @@ impl FromStr for Condition {
         }
         Ok(Self {
             text: text.to_owned(),
-            subject: subjects.pop().unwrap_or(Subject::Nodes),
-            nodes,
+            subject: subjects.pop().unwrap_or(ConditionSubject::Nodes),
+            node_selectors: nodes,
             goal,
         })
     }
@@ -134,37 +135,39 @@ impl fmt::Display for Condition {
 }
 
 impl Condition {
-    pub(crate) fn label_keys(&self) -> impl Iterator<Item = &str> {
-        self.nodes.iter().flat_map(NodeSelector::label_keys)
+    pub(crate) fn selector_label_keys(&self) -> impl Iterator<Item = &str> {
+        self.node_selectors.iter().flat_map(NodeSelector::label_keys)
     }
 
     pub(crate) fn is_about_nodes(&self) -> bool {
         matches!(
             self.subject,
-            Subject::Nodes | Subject::Component(Component::Kubelet)
+            ConditionSubject::Nodes | ConditionSubject::Component(Component::Kubelet)
         )
     }
 
     pub(crate) fn is_about_control_plane(&self) -> bool {
         Component::PODS
             .into_iter()
-            .any(|it| it != Component::KubeProxy && self.covers_component(it))
+            .any(|it| it != Component::KubeProxy && self.awaits_component(it))
     }
 
     /// Whether the condition names one node, and not a group.
     pub(crate) fn is_about_one_node(&self) -> bool {
         let is_name = |term: &NodeSelector| matches!(term, NodeSelector::Node(name) if !name.ends_with('*'));
-        self.nodes.iter().any(is_name)
+        self.node_selectors.iter().any(is_name)
     }
 
     /// Whether the condition is about this component of the control plane.
-    pub(super) fn covers_component(&self, component: Component) -> bool {
+    pub(super) fn awaits_component(&self, component: Component) -> bool {
         match self.subject {
-            Subject::Component(own) => own == component,
+            ConditionSubject::Component(own) => own == component,
             // A cloud-controller-manager is a workload, which the upgrade of one host does not change.
-            Subject::ControlPlane if component == Component::CloudControllerManager => self.nodes.is_empty(),
-            Subject::ControlPlane => component == Component::KubeApiserver || component.is_manager(),
-            Subject::Nodes | Subject::DaemonSet(_) => false,
+            ConditionSubject::ControlPlane if component == Component::CloudControllerManager => {
+                self.node_selectors.is_empty()
+            }
+            ConditionSubject::ControlPlane => component == Component::KubeApiserver || component.is_manager(),
+            ConditionSubject::Nodes | ConditionSubject::DaemonSet(_) => false,
         }
     }
 }
@@ -187,12 +190,13 @@ pub(super) fn selects_node(selector: &NodeSelector, node: &Node, name_for_no_poo
     }
 }
 
-/// Parses the version of a condition. Before its suffix it must have only numbers, so `1.36.x` is refused.
-fn parse_goal(text: &str) -> Option<Release> {
+/// Parses the version that a condition waits for. Before a vendor's suffix it must have only numbers, so `1.36.x` is
+/// refused.
+fn parse_awaited_version(text: &str) -> Option<Release> {
     let version: Version = text.parse().ok()?;
     let mut numbers = text
         .trim_start_matches('v')
-        .strip_suffix(version.suffix())?
+        .strip_suffix(version.suffix_after_numbers())?
         .split('.');
     numbers
         .all(|it| it.parse::<u64>().is_ok())

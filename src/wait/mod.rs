@@ -1,7 +1,7 @@
 //! The conditions of `kubectl skew wait`, and how far a cluster is from them. Pure: `cli` reads the cluster and keeps
 //! the time, and `render` writes the lines.
 //!
-//! [`condition`] parses what is typed, [`matches`] finds the objects that a condition is about, and [`progress`]
+//! [`condition`] parses what is typed, [`mod@matches`] finds the objects that a condition is about, and [`progress`]
 //! decides whether it holds. [`alarms`] decides when something that is stuck is named.
 
 mod alarms;
@@ -12,6 +12,6 @@ mod progress;
 mod tests;
 
 pub(crate) use alarms::{Alarm, Alarms};
-pub(crate) use condition::{Condition, Subject};
-pub(crate) use matches::{Match, State};
-pub(crate) use progress::{Cluster, Doubt, Progress, Wait};
+pub(crate) use condition::{Condition, ConditionSubject};
+pub(crate) use matches::{AwaitedObject, AwaitedState};
+pub(crate) use progress::{ConditionProgress, MissingDataReason, ObservedCluster, WaitTracker};

@@ -3,26 +3,26 @@
 
 use std::collections::BTreeSet;
 
-use super::condition::{Condition, Subject, matches_name_pattern};
-use super::matches::{Match, Matcher, State, runs_apiserver};
-use crate::inventory::component::{Component, Outside};
-use crate::inventory::gap::{Counted, Gap, GapReason};
+use super::condition::{Condition, ConditionSubject, matches_name_pattern};
+use super::matches::{AwaitedObject, AwaitedState, ConditionMatcher, runs_apiserver};
+use crate::inventory::component::{Component, DaemonSetOutsideKubeSystem};
+use crate::inventory::gap::{ApiserverCountSource, Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
-use crate::inventory::runs::RunningState;
-use crate::inventory::selector::{NodeSelector, full_node_name, name_for_no_pool};
-use crate::inventory::{Instance, Inventory, Node, ProxyUnit, unlisted};
+use crate::inventory::runs::ClusterHealth;
+use crate::inventory::selector::{NodeSelector, full_node_name, pool_name_for_unpooled_nodes};
+use crate::inventory::{Instance, Inventory, Node, ProxyUpgradeUnit, unlisted};
 use crate::risks::Unchecked;
 
 /// The cluster as it was read at one moment of the wait.
 #[derive(Clone, Copy)]
-pub(crate) struct Cluster<'a> {
+pub(crate) struct ObservedCluster<'a> {
     pub(crate) inventory: &'a Inventory,
-    /// Why some controllers of k0s may be missing in the inventory.
+    /// Why the k0s controllers could not all be read, so that some may be missing in `inventory`.
     pub(crate) unread_controllers: Option<&'a Unchecked>,
 }
 
-/// The conditions of one run, and the cluster as it was when the run began.
-pub(crate) struct Wait {
+/// Tracks one run of `kubectl skew wait`: its conditions, and the cluster as it was when the run began.
+pub(crate) struct WaitTracker {
     conditions: Vec<Condition>,
     exclude: Vec<NodeSelector>,
     rollback: bool,
@@ -33,28 +33,29 @@ pub(crate) struct Wait {
     steady: BTreeSet<String>,
 }
 
-/// How far a cluster is from one condition.
+/// How far a cluster is from meeting one condition of `kubectl skew wait`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Progress {
+pub(crate) struct ConditionProgress {
     pub(crate) condition: Condition,
     pub(crate) is_rollback: bool,
-    pub(crate) matches: Vec<Match>,
-    pub(crate) doubt: Option<Doubt>,
+    pub(crate) matches: Vec<AwaitedObject>,
+    pub(crate) doubt: Option<MissingDataReason>,
     /// How many nodes matched when the wait began, if that is more than now. An autoscaler may have removed some, so
     /// the condition can still hold.
     pub(crate) more_at_start: Option<usize>,
-    /// While kube-proxies have another version: the NotReady nodes that can stall their update.
+    /// The names of the NotReady nodes that can stall the rolling update of a kube-proxy DaemonSet. Empty unless a
+    /// kube-proxy still runs another version than the awaited one.
     pub(crate) stalling: Vec<String>,
-    /// The workers that are being removed and need not run, sorted.
+    /// The names of the workers that are being removed or were stopped on purpose, and so need not run, sorted.
     pub(crate) leaving: Vec<String>,
-    /// Whether the condition names one node, and that node is Ready. The node then counts although it is marked as
-    /// leaving: the autoscaler can leave its taint on a host that stays.
+    /// Whether the condition names one node, and that node is Ready. The node can then meet the condition although it is
+    /// marked for removal: the autoscaler can leave its taint on a host that stays.
     is_about_one_ready_node: bool,
 }
 
-/// Why the list of matches may be incomplete.
+/// Why some of the nodes or pods that a condition is about may not have been seen. The condition cannot hold then.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Doubt {
+pub(crate) enum MissingDataReason {
     Unread(GapReason),
     Controllers(Unchecked),
     Fewer {
@@ -64,25 +65,30 @@ pub(crate) enum Doubt {
     },
 }
 
-impl Progress {
-    pub(crate) fn holds(&self) -> bool {
-        (self.is_about_one_ready_node || !self.matches.iter().all(|it| self.is_leaving(it)))
-            && self.pending().next().is_none()
+impl ConditionProgress {
+    pub(crate) fn is_condition_met(&self) -> bool {
+        (self.is_about_one_ready_node
+            || !self
+                .matches
+                .iter()
+                .all(|it| self.is_on_removed_or_stopped_node(it)))
+            && self.objects_still_awaited().next().is_none()
             && self.doubt.is_none()
     }
 
-    pub(crate) fn is_leaving(&self, it: &Match) -> bool {
-        it.node
+    pub(crate) fn is_on_removed_or_stopped_node(&self, object: &AwaitedObject) -> bool {
+        object
+            .node
             .as_ref()
             .is_some_and(|node| self.leaving.binary_search(node).is_ok())
     }
 
-    pub(crate) fn pending(&self) -> impl Iterator<Item = &Match> {
-        self.matches.iter().filter(|it| !it.runs_goal_version())
+    pub(crate) fn objects_still_awaited(&self) -> impl Iterator<Item = &AwaitedObject> {
+        self.matches.iter().filter(|it| !it.is_up_at_awaited_version())
     }
 
     /// The awaited nodes whose kubelet runs a newer minor than the condition, whether they are Ready or not.
-    pub(crate) fn awaited_nodes_newer_than_goal<'a>(
+    pub(crate) fn nodes_newer_than_awaited_minor<'a>(
         &self,
         inventory: &'a Inventory,
     ) -> impl Iterator<Item = &'a Node> {
@@ -93,20 +99,25 @@ impl Progress {
     }
 }
 
-impl Wait {
-    pub(crate) fn new(conditions: Vec<Condition>, exclude: Vec<NodeSelector>, rollback: bool) -> Self {
+impl WaitTracker {
+    pub(crate) fn new(
+        conditions: Vec<Condition>,
+        excluded_nodes: Vec<NodeSelector>,
+        is_rollback: bool,
+    ) -> Self {
         Self {
             conditions,
-            exclude,
-            rollback,
+            exclude: excluded_nodes,
+            rollback: is_rollback,
             start: None,
             matched: Vec::new(),
             steady: BTreeSet::new(),
         }
     }
 
-    /// The progress of each condition. The first state without a failed read counts as the start.
-    pub(crate) fn check(&mut self, cluster: Cluster<'_>) -> Vec<Progress> {
+    /// Checks each condition against this state of the cluster. The first state without a failed read counts as the start
+    /// of the wait, with which later states are compared.
+    pub(crate) fn check_conditions(&mut self, cluster: ObservedCluster<'_>) -> Vec<ConditionProgress> {
         let now = cluster.inventory;
         // Unread DaemonSets can last through a whole rollout, and hide nothing of the nodes and the control plane.
         let is_failed_read = |gap: &Gap| {
@@ -123,7 +134,7 @@ impl Wait {
             let terms = self
                 .conditions
                 .iter_mut()
-                .flat_map(|condition| &mut condition.nodes);
+                .flat_map(|condition| &mut condition.node_selectors);
             for term in terms.chain(&mut self.exclude) {
                 if let NodeSelector::Node(name) = term
                     && let Some(whole) = full_node_name(&now.nodes, name)
@@ -132,13 +143,13 @@ impl Wait {
                 }
             }
         }
-        let runs = RunningState::of(now);
-        self.update_steady_nodes(cluster);
+        let runs = ClusterHealth::of(now);
+        self.forget_removed_or_replaced_workers(cluster);
         let start = self.start.as_ref().unwrap_or(now);
-        let name_for_no_pool = name_for_no_pool(&start.nodes);
+        let name_for_no_pool = pool_name_for_unpooled_nodes(&start.nodes);
         let mut all = Vec::new();
         for (index, condition) in self.conditions.iter().enumerate() {
-            let matcher = Matcher {
+            let matcher = ConditionMatcher {
                 condition,
                 exclude: &self.exclude,
                 rollback: self.rollback,
@@ -148,41 +159,46 @@ impl Wait {
                 controllers: &cluster.inventory.extras.controllers,
                 name_for_no_pool,
             };
-            let matches = matcher.matches();
+            let matches = matcher.awaited_objects();
             if self.matched.len() == index {
                 self.matched.push(matches.len());
             }
 
-            let is_updating = matches.iter().any(|it| matches!(it.state, State::Runs { .. }));
-            let stalling = matcher.nodes_stalling_update().filter(|_| is_updating);
+            let is_updating = matches
+                .iter()
+                .any(|it| matches!(it.state, AwaitedState::Runs { .. }));
+            let stalling = matcher.nodes_stalling_daemon_set_update().filter(|_| is_updating);
             let gaps = now
                 .gaps
                 .iter()
                 .chain(&now.harmless_gaps)
                 .filter(|gap| match &gap.reason {
                     GapReason::Read(read) if read.is_about_daemon_sets() => {
-                        could_hide_daemon_set(gap, read, &matcher, &matches)
+                        could_gap_hide_awaited_daemon_set(gap, read, &matcher, &matches)
                     }
-                    _ => could_hide_match(gap, condition, now),
+                    _ => could_gap_hide_awaited_object(gap, condition, now),
                 });
             let unread = gaps
                 .cloned()
-                .find_map(|gap| unlisted::without_excluded_nodes(gap, &self.exclude));
+                .find_map(|gap| unlisted::gap_without_excluded_nodes(gap, &self.exclude));
             // A controller that a condition names by its node has a kubelet, which shows its version.
             let controllers = cluster.unread_controllers.filter(|_| {
-                condition.covers_component(Component::KubeApiserver) && condition.nodes.is_empty()
+                condition.awaits_component(Component::KubeApiserver) && condition.node_selectors.is_empty()
             });
-            all.push(Progress {
+            all.push(ConditionProgress {
                 condition: condition.clone(),
                 is_rollback: self.rollback,
-                doubt: (unread.map(|gap| Doubt::Unread(gap.reason)))
-                    .or_else(|| controllers.cloned().map(Doubt::Controllers))
-                    .or_else(|| doubt_if_instances_were_lost(&matcher)),
+                doubt: (unread.map(|gap| MissingDataReason::Unread(gap.reason)))
+                    .or_else(|| controllers.cloned().map(MissingDataReason::Controllers))
+                    .or_else(|| detect_lost_control_plane_instances(&matcher)),
                 more_at_start: Some(self.matched[index])
                     .filter(|then| condition.is_about_nodes() && *then > matches.len()),
                 stalling: stalling.map(|node| node.name.clone()).collect(),
-                leaving: matcher.leaving_nodes().map(|node| node.name.clone()).collect(),
-                is_about_one_ready_node: matcher.is_about_one_ready_node(),
+                leaving: matcher
+                    .removed_or_stopped_nodes()
+                    .map(|node| node.name.clone())
+                    .collect(),
+                is_about_one_ready_node: matcher.is_condition_about_one_ready_node(),
                 matches,
             });
         }
@@ -190,80 +206,94 @@ impl Wait {
     }
 
     /// Whether this worker is expected to be NotReady for a while: it has joined during the wait, or is being replaced.
-    pub(crate) fn is_joining_or_being_replaced(&self, node: &str) -> bool {
-        !self.steady.contains(node)
+    pub(crate) fn is_joining_or_being_replaced(&self, node_name: &str) -> bool {
+        !self.steady.contains(node_name)
     }
 
-    /// Removes the workers that are gone or being replaced from the steady nodes. A replacement may have the name of
-    /// the old node, so a worker never becomes steady again.
-    fn update_steady_nodes(&mut self, Cluster { inventory, .. }: Cluster<'_>) {
+    /// Removes the workers that are gone or being replaced from `steady`, the nodes that have been there since the wait
+    /// began. A replacement may have the name of the old node, so a worker is never added again.
+    fn forget_removed_or_replaced_workers(&mut self, ObservedCluster { inventory, .. }: ObservedCluster<'_>) {
         self.steady.retain(|name| {
             let Some(node) = inventory.node(name) else {
-                return inventory.may_have_unread(Resource::Nodes);
+                return inventory.may_lack_objects_of(Resource::Nodes);
             };
-            !node.is_leaving() && (!node.cordoned || node.upgraders.own.is_drained_by_hand())
+            !node.is_being_removed_or_stopped() && (!node.cordoned || node.upgraders.own.is_drained_by_hand())
         });
-        let servers = inventory.nodes.iter().filter(|node| node.is_server());
+        let servers = inventory
+            .nodes
+            .iter()
+            .filter(|node| node.is_control_plane_or_etcd_host());
         self.steady.extend(servers.map(|node| node.name.clone()));
     }
 }
 
-fn could_hide_match(gap: &Gap, condition: &Condition, now: &Inventory) -> bool {
-    let lacks = |resource| gap.reason.may_have_unread(resource);
+fn could_gap_hide_awaited_object(gap: &Gap, condition: &Condition, current_cluster: &Inventory) -> bool {
+    let lacks = |resource| gap.reason.may_lack_objects_of(resource);
     // The pods of one optional namespace are only kube-proxies, and none of them is static.
     let lacks_pods = lacks(Resource::Pods) && gap.required;
-    let lacks_named_nodes = lacks(Resource::Nodes) && !condition.nodes.is_empty();
+    let lacks_named_nodes = lacks(Resource::Nodes) && !condition.node_selectors.is_empty();
     match condition.subject {
-        Subject::Component(Component::Kubelet) => lacks(Resource::Nodes),
-        Subject::Nodes => lacks(Resource::Nodes) || lacks_pods,
-        Subject::Component(Component::KubeProxy) | Subject::DaemonSet(_) => {
+        ConditionSubject::Component(Component::Kubelet) => lacks(Resource::Nodes),
+        ConditionSubject::Nodes => lacks(Resource::Nodes) || lacks_pods,
+        ConditionSubject::Component(Component::KubeProxy) | ConditionSubject::DaemonSet(_) => {
             lacks(Resource::Pods) || lacks_named_nodes
         }
-        Subject::Component(_) | Subject::ControlPlane => {
-            lacks_pods || lacks_named_nodes || could_hide_instance(&gap.reason, condition, now)
+        ConditionSubject::Component(_) | ConditionSubject::ControlPlane => {
+            lacks_pods
+                || lacks_named_nodes
+                || could_gap_hide_control_plane_instance(&gap.reason, condition, current_cluster)
         }
     }
 }
 
-/// Whether a gap in the DaemonSets outside kube-system could hide a match. A gap that does not change the verdict
-/// keeps a wait from ending only if something suggests that such a DaemonSet is awaited.
-fn could_hide_daemon_set(gap: &Gap, read: &ReadGap, matcher: &Matcher<'_>, matches: &[Match]) -> bool {
-    let Matcher {
+/// Whether a failed read of DaemonSets outside kube-system, or of their pods, could hide a pod that the condition waits
+/// for, so that the wait must go on. If the failure would not change a report's verdict, this is true only if
+/// `objects_found` is empty or such a DaemonSet has been seen.
+fn could_gap_hide_awaited_daemon_set(
+    missing_data: &Gap,
+    failed_read: &ReadGap,
+    matcher: &ConditionMatcher<'_>,
+    objects_found: &[AwaitedObject],
+) -> bool {
+    let ConditionMatcher {
         condition,
         start,
         now,
         ..
     } = *matcher;
-    let unread = read.daemon_set();
+    let unread = failed_read.daemon_set_with_unread_pods();
     let may_run = |component| unread.is_none_or(|it| it.runs(component));
     let is_about = match &condition.subject {
-        Subject::Component(Component::KubeProxy) => may_run(Component::KubeProxy),
-        Subject::DaemonSet(pattern) => {
+        ConditionSubject::Component(Component::KubeProxy) => may_run(Component::KubeProxy),
+        ConditionSubject::DaemonSet(pattern) => {
             may_run(Component::KubeProxy) && unread.is_none_or(|it| matches_name_pattern(&it.name, pattern))
         }
         _ => {
-            condition.covers_component(Component::CloudControllerManager)
+            condition.awaits_component(Component::CloudControllerManager)
                 && may_run(Component::CloudControllerManager)
         }
     };
     if !is_about || now.hosted.is_some() {
         return false;
     }
-    let is_harmless = now.harmless_gaps.contains(gap);
-    gap.required && !is_harmless
-        || matches.is_empty()
+    let is_harmless = now.harmless_gaps.contains(missing_data);
+    missing_data.required && !is_harmless
+        || objects_found.is_empty()
         || match unread {
             // A template that counts does not show on which nodes its pods run.
             Some(own) => {
-                !condition.nodes.is_empty()
+                !condition.node_selectors.is_empty()
                     && has_daemon_set_outside_kube_system(now, |it| it.name == own.name)
             }
             None => has_daemon_set_outside_kube_system(start, |_| true),
         }
 }
 
-/// Whether a kube-proxy or an instance belongs to a DaemonSet outside kube-system that `is_wanted` accepts.
-fn has_daemon_set_outside_kube_system(inventory: &Inventory, is_wanted: impl Fn(&Outside) -> bool) -> bool {
+/// Whether a kube-proxy or a control plane instance belongs to a DaemonSet outside kube-system that `is_wanted` accepts.
+fn has_daemon_set_outside_kube_system(
+    inventory: &Inventory,
+    is_wanted: impl Fn(&DaemonSetOutsideKubeSystem) -> bool,
+) -> bool {
     let proxies = inventory.nodes.iter().flat_map(|node| &node.proxies);
     let mut proxies = proxies.chain(&inventory.stray_proxies);
     let mut managers = inventory
@@ -271,50 +301,63 @@ fn has_daemon_set_outside_kube_system(inventory: &Inventory, is_wanted: impl Fn(
         .iter()
         .filter_map(|it| inventory.details.daemon_set_outside_kube_system(it));
     managers.any(&is_wanted)
-        || proxies.any(|it| matches!(&it.unit, ProxyUnit::Outside(own) if is_wanted(own)))
+        || proxies.any(|it| matches!(&it.unit, ProxyUpgradeUnit::Outside(own) if is_wanted(own)))
 }
 
-fn could_hide_instance(reason: &GapReason, condition: &Condition, now: &Inventory) -> bool {
+fn could_gap_hide_control_plane_instance(
+    reason: &GapReason,
+    condition: &Condition,
+    current_cluster: &Inventory,
+) -> bool {
     match reason {
         // These pods are among the matches, if they are on the right nodes.
         GapReason::PodsUnread { .. } | GapReason::KubeletsUnread { .. } => false,
         GapReason::Read(ReadGap::SeveralServerVersions { .. }) => {
-            condition.covers_component(Component::KubeApiserver)
+            condition.awaits_component(Component::KubeApiserver)
         }
-        GapReason::Read(_) if reason.may_have_unread(Resource::ClusterOperators) => true,
+        GapReason::Read(_) if reason.may_lack_objects_of(Resource::ClusterOperators) => true,
         // A provider's kube-apiservers are never in a dump, so no later dump could end the wait.
         GapReason::FewerApiservers {
-            counted: Counted::Input,
+            counted: ApiserverCountSource::Input,
             ..
-        } if !now.may_have_unread(Resource::Nodes) && !now.nodes.iter().any(Node::is_server) => false,
+        } if !current_cluster.may_lack_objects_of(Resource::Nodes)
+            && !current_cluster
+                .nodes
+                .iter()
+                .any(Node::is_control_plane_or_etcd_host) =>
+        {
+            false
+        }
         // Without pods, only the Leases and the server nodes of k3s show that there are more kube-apiservers.
         GapReason::Read(_)
-            if reason.may_have_unread(Resource::Nodes) || reason.may_have_unread(Resource::Leases) =>
+            if reason.may_lack_objects_of(Resource::Nodes)
+                || reason.may_lack_objects_of(Resource::Leases) =>
         {
             let is_pod = |it: &Instance| it.component == Component::KubeApiserver && it.image.is_some();
-            condition.covers_component(Component::KubeApiserver) && !now.instances.iter().any(is_pod)
+            condition.awaits_component(Component::KubeApiserver)
+                && !current_cluster.instances.iter().any(is_pod)
         }
         _ => reason
             .component()
-            .is_some_and(|component| condition.covers_component(component)),
+            .is_some_and(|component| condition.awaits_component(component)),
     }
 }
 
-/// The doubt if fewer instances of a component are seen than when the wait began. An instance that is down has no
-/// version, so the others alone must not end the wait.
-fn doubt_if_instances_were_lost(matcher: &Matcher<'_>) -> Option<Doubt> {
-    let Matcher {
+/// A reason to keep waiting if fewer instances of a control plane component are seen than when the wait began. An
+/// instance that is down has no version, so the others alone must not end the wait.
+fn detect_lost_control_plane_instances(matcher: &ConditionMatcher<'_>) -> Option<MissingDataReason> {
+    let ConditionMatcher {
         condition,
         start,
         now,
         ..
     } = *matcher;
     let is_about_servers = || {
-        let at_start = Matcher {
+        let at_start = ConditionMatcher {
             now: start,
             ..*matcher
         }
-        .matches();
+        .awaited_objects();
         let mut nodes = at_start.iter().filter_map(|it| it.node.as_deref());
         condition.is_about_nodes() && nodes.any(|node| runs_apiserver(start, node))
     };
@@ -325,12 +368,12 @@ fn doubt_if_instances_were_lost(matcher: &Matcher<'_>) -> Option<Doubt> {
     ];
     components.into_iter().find_map(|component| {
         let is_apiserver = component == Component::KubeApiserver;
-        let (now, at_start) = match count_visible_instances(start, component) {
+        let (now, at_start) = match count_instances_with_pod_or_node(start, component) {
             0 if is_apiserver => (now.running.unwrap_or(0), start.running.unwrap_or(0)),
-            at_start => (count_visible_instances(now, component), at_start),
+            at_start => (count_instances_with_pod_or_node(now, component), at_start),
         };
-        (now < at_start && (condition.covers_component(component) || is_apiserver && is_about_servers()))
-            .then_some(Doubt::Fewer {
+        (now < at_start && (condition.awaits_component(component) || is_apiserver && is_about_servers()))
+            .then_some(MissingDataReason::Fewer {
                 component,
                 now,
                 at_start,
@@ -338,8 +381,9 @@ fn doubt_if_instances_were_lost(matcher: &Matcher<'_>) -> Option<Doubt> {
     })
 }
 
-/// Counts the instances that have a pod or a node. An answer of `/version` may come from any number of instances.
-fn count_visible_instances(inventory: &Inventory, component: Component) -> usize {
+/// Counts the instances of a component that have a pod or a node. One that is known only from `/version` is left out,
+/// because that answer may come from any number of instances.
+fn count_instances_with_pod_or_node(inventory: &Inventory, component: Component) -> usize {
     let instances = inventory.instances.iter();
     instances
         .filter(|it| it.component == component && (it.node.is_some() || it.image.is_some()))

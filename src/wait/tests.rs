@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::{Alarms, Cluster, Progress, Wait};
+use super::{Alarms, ConditionProgress, ObservedCluster, WaitTracker};
 use crate::inventory::component::Component;
 use crate::inventory::observed::{Connections, Listing, Observed, ObservedNode, ObservedPod};
 use crate::inventory::read_gap::ReadFault;
@@ -15,11 +15,11 @@ const OLD: &str = "v1.35.0";
 const NEW: &str = "v1.36.0";
 
 /// The progress at the last of these states.
-fn progress_after(condition: &str, states: impl IntoIterator<Item = Observed>) -> Progress {
-    let mut wait = Wait::new(vec![condition.parse().unwrap()], Vec::new(), false);
+fn progress_after(condition: &str, states: impl IntoIterator<Item = Observed>) -> ConditionProgress {
+    let mut wait = WaitTracker::new(vec![condition.parse().unwrap()], Vec::new(), false);
     let mut last = Vec::new();
     for state in states {
-        last = wait.check(Cluster {
+        last = wait.check_conditions(ObservedCluster {
             inventory: &inventory(state),
             unread_controllers: None,
         });
@@ -28,11 +28,11 @@ fn progress_after(condition: &str, states: impl IntoIterator<Item = Observed>) -
 }
 
 #[track_caller]
-fn assert_progress_line(progress: &Progress, holds: bool, line: &str) {
+fn assert_progress_line(progress: &ConditionProgress, holds: bool, line: &str) {
     assert_eq!(
         (
-            progress.holds(),
-            render::wait::progress(progress, Mode::Live, &general::UNKNOWN).as_str()
+            progress.is_condition_met(),
+            render::wait::wait_progress_line(progress, Mode::Live, &general::UNKNOWN).as_str()
         ),
         (holds, line)
     );
@@ -81,7 +81,11 @@ fn a_control_plane_that_has_lost_an_instance_has_not_arrived() {
         ("node/cp-2=1.36", "kube-scheduler-cp-2", true),
         ("node/worker=1.36", "kube-apiserver-cp-2", true),
     ] {
-        assert_eq!(lost(condition, pod).holds(), holds, "{condition} without {pod}");
+        assert_eq!(
+            lost(condition, pod).is_condition_met(),
+            holds,
+            "{condition} without {pod}"
+        );
     }
 }
 
@@ -100,8 +104,8 @@ fn hidden_apiservers_are_counted_by_their_leases() {
         false,
         "control plane: 1 of 1 component runs 1.36; 1 kube-apiserver now, 3 when the wait began",
     );
-    assert!(progress_after("control-plane=1.36", [running(3), running(1), running(3)]).holds());
-    assert!(progress_after("kubelet=1.36", [running(3), running(1)]).holds());
+    assert!(progress_after("control-plane=1.36", [running(3), running(1), running(3)]).is_condition_met());
+    assert!(progress_after("kubelet=1.36", [running(3), running(1)]).is_condition_met());
 }
 
 #[test]
@@ -120,7 +124,11 @@ fn only_a_node_of_a_group_that_was_broken_at_an_old_version_may_stay_not_ready()
             managed_cluster([before]),
             managed_cluster([not_ready(node("a", NEW))]),
         ];
-        assert_eq!(progress_after(condition, states).holds(), holds, "{case}");
+        assert_eq!(
+            progress_after(condition, states).is_condition_met(),
+            holds,
+            "{case}"
+        );
     }
 }
 
@@ -140,10 +148,10 @@ fn a_node_between_two_kube_proxy_pods_has_not_arrived() {
         false,
         "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.36; 1 without a kube-proxy pod",
     );
-    assert!(progress_after("ds/kube-proxy=1.36", [old(), with(None), new]).holds());
-    assert!(progress_after("ds/kube-proxy=1.36", [with(None), with(None)]).holds());
+    assert!(progress_after("ds/kube-proxy=1.36", [old(), with(None), new]).is_condition_met());
+    assert!(progress_after("ds/kube-proxy=1.36", [with(None), with(None)]).is_condition_met());
     // The pod of a DaemonSet is no part of a node's upgrade.
-    assert!(progress_after("nodes=1.36", [old(), with(None)]).holds());
+    assert!(progress_after("nodes=1.36", [old(), with(None)]).is_condition_met());
 }
 
 #[test]
@@ -178,24 +186,24 @@ fn a_failed_read_is_not_the_start() {
 
 /// The minutes at which a wait for all nodes warns, if node `b` has each of these states for three minutes.
 fn warning_minutes(states: &[Option<&ObservedNode>]) -> Vec<u64> {
-    let mut wait = Wait::new(vec!["nodes=1.36".parse().unwrap()], Vec::new(), false);
+    let mut wait = WaitTracker::new(vec!["nodes=1.36".parse().unwrap()], Vec::new(), false);
     let (mut alarms, mut minutes) = (Alarms::default(), Vec::new());
     for (minute, own) in (0..).step_by(3).zip(states) {
         let state = managed_cluster([node("a", OLD)].into_iter().chain(own.cloned()));
         let inventory = &inventory(state);
-        let all = wait.check(Cluster {
+        let all = wait.check_conditions(ObservedCluster {
             inventory,
             unread_controllers: None,
         });
         let now = Duration::from_secs(60 * minute);
-        alarms.replace_current(
+        alarms.set_current_alarms(
             all.iter()
                 .map(|it| render::wait::alarms_for_lasting_problems(it, &wait, inventory, "")),
             now,
         );
-        minutes.extend(alarms.take_due_lines(now).map(|_| minute));
+        minutes.extend(alarms.take_new_due_warnings(now).map(|_| minute));
     }
-    minutes.extend(alarms.take_due_lines(Duration::MAX).map(|_| TIMEOUT));
+    minutes.extend(alarms.take_new_due_warnings(Duration::MAX).map(|_| TIMEOUT));
     minutes
 }
 

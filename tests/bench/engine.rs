@@ -8,7 +8,9 @@ use std::time::Instant;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::version::Minor;
-use kubectl_skew::inventory::{Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUnit};
+use kubectl_skew::inventory::{
+    Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUpgradeUnit,
+};
 use kubectl_skew::plan::{PlanOptions, path, upgrade};
 use kubectl_skew::policy;
 use kubectl_skew::policy::question::{Question, Target};
@@ -109,7 +111,7 @@ impl Shape {
             version: raw.parse().ok(),
             unread: None,
             image: Some(format!("registry.example/kube-proxy:{raw}")),
-            unit: ProxyUnit::Workload(Owner::new("DaemonSet", format!("kube-proxy-{number:02}"))),
+            unit: ProxyUpgradeUnit::Workload(Owner::new("DaemonSet", format!("kube-proxy-{number:02}"))),
         }
     }
 

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use engine::{cluster, open, press, report, seen};
 use kubectl_skew::render::{Format, Style};
-use kubectl_skew::triage::Ask;
+use kubectl_skew::triage::ReportRequest;
 
 const SIZE: (u16, u16) = (120, 40);
 const ROUNDS: usize = 120;
@@ -49,9 +49,9 @@ fn main() {
 
 /// The same report in every format, as `e` writes it.
 fn renderers() {
-    let ask = Ask {
+    let ask = ReportRequest {
         target: "1.37".parse().ok(),
-        ..Ask::default()
+        ..ReportRequest::default()
     };
     let report = report(cluster(5_000), &ask).unwrap();
     for format in Format::ALL {

@@ -9,14 +9,14 @@ mod harmless;
 use std::io::Read;
 use std::sync::LazyLock;
 
-use kubectl_skew::collect::cap::Cap;
+use kubectl_skew::collect::cap::ObjectCountCap;
 use kubectl_skew::collect::dump::{DumpRequest, Input, observe_from};
-use kubectl_skew::inventory::labels::Wanted;
+use kubectl_skew::inventory::labels::WantedMetadataKeys;
 use kubectl_skew::inventory::observed::Observed;
 use kubectl_skew::inventory::{Inventory, ReadOptions, read};
 use kubectl_skew::render::{Format, Style};
 use kubectl_skew::report::{Judgement, Severity, Verdict};
-use kubectl_skew::triage::{App, Ask, Host, Start};
+use kubectl_skew::triage::{App, InitialState, ReportRequest, ViewBackend};
 
 pub fn demo() -> Inventory {
     static DEMO: LazyLock<Inventory> = LazyLock::new(engine::demo);
@@ -28,10 +28,14 @@ pub fn dump(stream: impl Read) -> Option<Observed> {
     let request = DumpRequest {
         inputs: vec![Input::Stdin],
         hosted: None,
-        wanted: Wanted::default(),
+        wanted: WantedMetadataKeys::default(),
         server_version: None,
     };
-    Some(observe_from(&request, Box::new(stream), 64 << 20, Cap::default()).ok()?.0)
+    Some(
+        observe_from(&request, Box::new(stream), 64 << 20, ObjectCountCap::default())
+            .ok()?
+            .0,
+    )
 }
 
 /// Judges and plans the next minor.
@@ -41,9 +45,9 @@ pub fn judge(observed: Observed) -> Judgement {
 
 /// The report, which is never ready with a blocker or a required gap.
 pub fn report(inventory: Inventory, target: &str) -> Judgement {
-    let ask = Ask {
+    let ask = ReportRequest {
         target: target.parse().ok(),
-        ..Ask::default()
+        ..ReportRequest::default()
     };
     let report = engine::report(inventory, &ask).unwrap();
     if report.verdict == Verdict::Ready {
@@ -93,12 +97,12 @@ pub fn rendered(report: &Judgement, format: Format, style: &Style) -> String {
     text
 }
 
-pub fn view(inventory: Inventory) -> App<impl Host<Fresh = Inventory>> {
+pub fn view(inventory: Inventory) -> App<impl ViewBackend<ClusterData = Inventory>> {
     App::new(
         engine::Engine::on(inventory),
-        Start {
+        InitialState {
             target: "1.37".parse().ok(),
-            ..Start::default()
+            ..InitialState::default()
         },
     )
     .unwrap()

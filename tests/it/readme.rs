@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use kubectl_skew::cli::flag_tables;
-use kubectl_skew::policy::platforms::{LIMITS, Limits};
+use kubectl_skew::policy::platforms::{LIMITS, PlatformLimits};
 use kubectl_skew::render::explain::{platform_limit, rule_table};
 
 use crate::cli::command::skew;
@@ -136,7 +136,7 @@ fn platform_table() -> String {
     table
 }
 
-fn sources(platform: &Limits) -> String {
+fn sources(platform: &PlatformLimits) -> String {
     let mut sources = vec![(platform.source, platform.date)];
     for row in platform.rows {
         if !sources.iter().any(|(source, _)| *source == row.source) {

@@ -5,7 +5,7 @@
 use kubectl_skew::inventory::version::Minor;
 use kubectl_skew::inventory::{Inventory, Node};
 use kubectl_skew::plan::PlanOptions;
-use kubectl_skew::plan::steps::{Cause, Plan};
+use kubectl_skew::plan::steps::{ObstacleCause, Plan};
 use kubectl_skew::policy::skew_policy::Policy;
 
 use crate::support::fixtures::by_minor::{kube_proxy, node, with_apiservers};
@@ -71,8 +71,11 @@ fn the_work_ends_and_what_is_not_proved_says_so() {
             let made = planned(&cluster(seed, nodes, daemon_sets, under), hops);
             let shown = format!("{seed} {nodes} {daemon_sets} {under} {hops}: {:?}", made.obstacle);
             let cause = made.obstacle.as_ref().map(|obstacle| &obstacle.cause);
-            assert!(!matches!(cause, Some(Cause::Refused { .. })), "{shown}");
-            assert!(!made.proved || cause != Some(&Cause::SearchStopped), "{shown}");
+            assert!(!matches!(cause, Some(ObstacleCause::Refused { .. })), "{shown}");
+            assert!(
+                !made.proved || cause != Some(&ObstacleCause::SearchStopped),
+                "{shown}"
+            );
             assert_eq!(made.proved, made.lower_bound.is_none(), "{shown}");
             assert!(
                 made.lower_bound.is_none_or(|bound| bound <= made.node_rolls),
@@ -113,7 +116,7 @@ fn a_node_with_a_thousand_kube_proxies_has_a_plan_that_is_not_proved() {
     assert!(!made.proved);
     assert_eq!(
         made.obstacle.map(|obstacle| obstacle.cause),
-        Some(Cause::SearchStopped)
+        Some(ObstacleCause::SearchStopped)
     );
 }
 

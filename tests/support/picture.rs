@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 use std::io;
 
 use kubectl_skew::collect::dump::{DumpRequest, Input, observe};
-use kubectl_skew::inventory::labels::Wanted;
+use kubectl_skew::inventory::labels::WantedMetadataKeys;
 use kubectl_skew::report::{Mode, Source};
 use kubectl_skew::{Format, Options, Snapshot, Style, judge};
 
@@ -29,7 +29,7 @@ pub(crate) fn screen(width: usize) -> io::Result<String> {
     let request = DumpRequest {
         inputs: vec![input],
         hosted: None,
-        wanted: Wanted::default(),
+        wanted: WantedMetadataKeys::default(),
         server_version: None,
     };
     let (observed, _) = observe(&request).map_err(io::Error::other)?;

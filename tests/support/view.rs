@@ -5,10 +5,12 @@ use std::path::Path;
 use crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
 use kubectl_skew::collect::dump::{self, DumpRequest, Input};
 use kubectl_skew::collect::update::Update;
-use kubectl_skew::inventory::labels::Wanted;
+use kubectl_skew::inventory::labels::WantedMetadataKeys;
 use kubectl_skew::inventory::{self, Inventory, ReadOptions};
 use kubectl_skew::report::{Mode, Source};
-use kubectl_skew::triage::{App, Ask, Effect, FullScreen, Host, Judging, Start, Theme, Written};
+use kubectl_skew::triage::{
+    App, Effect, FullScreen, InitialState, ReportFn, ReportRequest, Theme, ViewBackend, WriteOutcome,
+};
 use kubectl_skew::{Format, Judgement, Options, Style, Target, judge_inventory};
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -32,22 +34,26 @@ impl Engine {
         }
     }
 
-    fn write(&mut self, text: String, path: &Path, replace: bool) -> Written {
+    fn write(&mut self, text: String, path: &Path, replace: bool) -> WriteOutcome {
         let name = path.display().to_string();
         if !replace && self.files.iter().any(|(there, _)| *there == name) {
-            return Written::Exists;
+            return WriteOutcome::Exists;
         }
         self.files.retain(|(there, _)| *there != name);
         self.files.push((name, text));
-        Written::Done
+        WriteOutcome::Done
     }
 }
 
-pub(crate) fn report(inventory: Inventory, ask: &Ask<'_>) -> Result<Judgement, String> {
+pub(crate) fn report(inventory: Inventory, ask: &ReportRequest<'_>) -> Result<Judgement, String> {
     judgement(inventory, Options::new(), ask)
 }
 
-fn judgement(inventory: Inventory, mut options: Options, ask: &Ask<'_>) -> Result<Judgement, String> {
+fn judgement(
+    inventory: Inventory,
+    mut options: Options,
+    ask: &ReportRequest<'_>,
+) -> Result<Judgement, String> {
     if let Some(target) = &ask.target {
         options = options.target(target.clone());
     }
@@ -62,21 +68,21 @@ fn judgement(inventory: Inventory, mut options: Options, ask: &Ask<'_>) -> Resul
     judge_inventory(inventory, source, &options, ask.done).map_err(|error| error.to_string())
 }
 
-impl Host for Engine {
-    type Fresh = Inventory;
+impl ViewBackend for Engine {
+    type ClusterData = Inventory;
 
-    fn judging(&self) -> Judging {
+    fn report_function(&self) -> ReportFn {
         let (inventory, options) = (self.inventory.clone(), self.options.clone());
         std::sync::Arc::new(move |ask| judgement(inventory.clone(), options.clone(), ask))
     }
 
-    fn export(
+    fn export_report(
         &mut self,
         judgement: &Judgement,
         format: Format,
         path: &Path,
         replace: bool,
-    ) -> Result<Written, String> {
+    ) -> Result<WriteOutcome, String> {
         let mut bytes = Vec::new();
         judgement
             .write_styled(format, &Style::default(), &mut bytes)
@@ -84,11 +90,16 @@ impl Host for Engine {
         Ok(self.write(String::from_utf8(bytes).unwrap(), path, replace))
     }
 
-    fn export_names(&mut self, names: &[String], path: &Path, replace: bool) -> Result<Written, String> {
+    fn export_node_names(
+        &mut self,
+        names: &[String],
+        path: &Path,
+        replace: bool,
+    ) -> Result<WriteOutcome, String> {
         Ok(self.write(names.join("\n"), path, replace))
     }
 
-    fn replace(&mut self, fresh: Inventory) -> Result<(), String> {
+    fn replace_snapshot(&mut self, fresh: Inventory) -> Result<(), String> {
         self.inventory = fresh;
         Ok(())
     }
@@ -101,7 +112,7 @@ pub(crate) fn read(bytes: &'static [u8]) -> Inventory {
             bytes,
         }],
         hosted: None,
-        wanted: Wanted::new(std::iter::empty::<String>()),
+        wanted: WantedMetadataKeys::new(std::iter::empty::<String>()),
         server_version: None,
     };
     let (observed, _) = dump::observe(&request).unwrap();
@@ -147,10 +158,10 @@ pub(crate) fn cluster(nodes: usize) -> Inventory {
 
 /// Opens the view on an inventory with a target.
 pub(crate) fn open(inventory: Inventory, target: Option<&str>, size: (u16, u16)) -> App<Engine> {
-    let start = Start {
+    let start = InitialState {
         target: target.map(|text| text.parse::<Target>().unwrap()),
         size,
-        ..Start::default()
+        ..InitialState::default()
     };
     App::new(Engine::on(inventory), start).unwrap()
 }
@@ -166,7 +177,7 @@ pub(crate) fn text(
     theme: &Theme,
 ) -> String {
     let mut buffer = Buffer::empty(Rect::new(0, 0, columns, rows));
-    app.show(theme, &mut buffer);
+    app.render(theme, &mut buffer);
     let line = |y: u16| {
         let mut line = String::new();
         let mut x = 0;
@@ -211,13 +222,13 @@ pub(crate) fn key(name: &str) -> KeyEvent {
 pub(crate) fn press(app: &mut impl FullScreen<Inventory>, names: &[&str]) -> Effect {
     let mut effect = Effect::None;
     for name in names {
-        effect = app.press(key(name));
+        effect = app.handle_key_press(key(name));
     }
     effect
 }
 
 pub(crate) fn types(app: &mut App<Engine>, text: &str) {
     for c in text.chars() {
-        app.press(KeyEvent::new(KeyCode::Char(c), KeyModifiers::NONE));
+        app.handle_key_press(KeyEvent::new(KeyCode::Char(c), KeyModifiers::NONE));
     }
 }

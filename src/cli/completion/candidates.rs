@@ -16,7 +16,7 @@ use crate::cli::output;
 use crate::inventory::component::Component;
 use crate::policy::rules;
 use crate::render::Format;
-use crate::wait::Subject;
+use crate::wait::ConditionSubject;
 
 /// The bit of Cobra's completion directive that tells the shell not to add a space after the word.
 const NO_SPACE: u8 = 2;
@@ -34,7 +34,8 @@ pub(in crate::cli) fn print_completions(words: &[OsString]) -> ExitCode {
     typed.extend(words.iter().cloned());
     let last = typed.len() - 1;
     let directory = std::env::current_dir().ok();
-    let mut command = with_candidates(crate::cli::definition::command().clone(), &words);
+    let mut command =
+        with_completion_candidates(crate::cli::definition::command_line_definition().clone(), &words);
     let mut candidates =
         clap_complete::engine::complete(&mut command, typed, last, directory.as_deref()).unwrap_or_default();
     // As in kubectl, flags are offered for a new word only where nothing else can follow.
@@ -44,14 +45,15 @@ pub(in crate::cli) fn print_completions(words: &[OsString]) -> ExitCode {
     if is_new && !candidates.iter().all(is_flag) {
         candidates.retain(|candidate| !is_flag(candidate));
     }
-    match output::write_stdout(format_candidates(&candidates).as_bytes()) {
+    match output::write_stdout(candidates_in_cobra_format(&candidates).as_bytes()) {
         Ok(_) => ExitCode::SUCCESS,
         Err(_) => ExitCode::FAILURE,
     }
 }
 
-/// The candidates as kubectl reads them: on each line a value, a tab and its help; then the directive.
-fn format_candidates(candidates: &[CompletionCandidate]) -> String {
+/// The candidates as kubectl reads them: on each line a value, a tab and its help; then a line with Cobra's completion
+/// directive, such as `:4`.
+fn candidates_in_cobra_format(candidates: &[CompletionCandidate]) -> String {
     let mut text = String::new();
     let mut all_directories = !candidates.is_empty();
     for candidate in candidates.iter().filter(|candidate| !candidate.is_hide_set()) {
@@ -81,24 +83,25 @@ fn format_candidates(candidates: &[CompletionCandidate]) -> String {
     text + &format!(":{directive}\n")
 }
 
-/// The command's definition with the values that only completion uses: names of the kubeconfig, rule keys and minors.
-fn with_candidates(command: Command, words: &[OsString]) -> Command {
-    let flags: Vec<String> = words
+/// Adds to the clap definition the values that shell completion offers: names from the kubeconfig, rule keys and minor
+/// versions.
+fn with_completion_candidates(command: Command, typed_words: &[OsString]) -> Command {
+    let flags: Vec<String> = typed_words
         .iter()
         .map(|word| word.to_string_lossy().into_owned())
         .collect();
-    let config = kubeconfig::Names::from_kubeconfig_files(flag_value(&flags, "--kubeconfig"));
+    let config = kubeconfig::KubeconfigNames::from_kubeconfig_files(flag_value(&flags, "--kubeconfig"));
     let contexts = fixed_candidates(config.contexts.clone());
     let clusters = fixed_candidates(config.clusters.clone());
     let users = fixed_candidates(config.users.clone());
-    let minors = fixed_candidates(likely_minors_at(Timestamp::now().as_second()));
+    let minors = fixed_candidates(minors_to_suggest_at(Timestamp::now().as_second()));
     let mut targets = vec![
         "next".to_owned(),
         "+1".to_owned(),
         "+2".to_owned(),
         "+3".to_owned(),
     ];
-    targets.extend(likely_minors_now());
+    targets.extend(minors_to_suggest_now());
     let targets = fixed_candidates(targets);
     let namespaces = ArgValueCandidates::new(move || {
         kubeconfig::list_namespaces(
@@ -126,7 +129,11 @@ fn with_candidates(command: Command, words: &[OsString]) -> Command {
     let command = add(command, "server_version", minors.clone());
     let command = add(command, "kubectl_version", minors);
     let command = add(command, "namespace", namespaces);
-    let command = add(command, "assume", fixed_candidates(assume_value_prefixes()));
+    let command = add(
+        command,
+        "assume",
+        fixed_candidates(value_prefixes_of_assume_flag()),
+    );
     let command = add(
         command,
         "exclude",
@@ -135,7 +142,11 @@ fn with_candidates(command: Command, words: &[OsString]) -> Command {
     let command = add(command, "conditions", fixed_candidates(wait_condition_prefixes()));
     let formats = Format::ALL.map(|format| format!("{format}="));
     let command = add(command, "output_file", fixed_candidates(formats));
-    add(command, "key", fixed_candidates(rule_keys()))
+    add(
+        command,
+        "key",
+        fixed_candidates(rule_keys_without_variable_parts()),
+    )
 }
 
 fn fixed_candidates(values: impl IntoIterator<Item = String>) -> ArgValueCandidates {
@@ -143,8 +154,9 @@ fn fixed_candidates(values: impl IntoIterator<Item = String>) -> ArgValueCandida
     ArgValueCandidates::new(move || values.iter().map(CompletionCandidate::new).collect())
 }
 
-/// The keys of the rules, without those parts that differ from finding to finding.
-fn rule_keys() -> impl Iterator<Item = String> {
+/// The key of each rule, for the shell completion of `explain KEY`, without the parts that differ from finding to
+/// finding.
+fn rule_keys_without_variable_parts() -> impl Iterator<Item = String> {
     rules::ALL
         .iter()
         .map(|rule| rule.stem().trim_end_matches('/').to_owned())
@@ -154,7 +166,7 @@ fn rule_keys() -> impl Iterator<Item = String> {
 const SELECTORS: [&str; 2] = ["node/", "pool/"];
 
 /// The texts that can begin a value of `--assume`, such as `pool/` or `kubelet=`. Names from the cluster are not offered.
-fn assume_value_prefixes() -> impl Iterator<Item = String> {
+fn value_prefixes_of_assume_flag() -> impl Iterator<Item = String> {
     let components = Component::ALL
         .iter()
         .filter(|component| **component != Component::Kubectl)
@@ -165,16 +177,16 @@ fn assume_value_prefixes() -> impl Iterator<Item = String> {
 /// The texts that can begin a condition of `wait`, such as `pool/` or `kubelet=`.
 fn wait_condition_prefixes() -> impl Iterator<Item = String> {
     let prefixes = SELECTORS.into_iter().chain(["daemonset/"]).map(str::to_owned);
-    prefixes.chain(Subject::one_word_names().map(|word| format!("{word}=")))
+    prefixes.chain(ConditionSubject::one_word_names().map(|word| format!("{word}=")))
 }
 
-fn likely_minors_now() -> Vec<String> {
-    likely_minors_at(Timestamp::now().as_second())
+fn minors_to_suggest_now() -> Vec<String> {
+    minors_to_suggest_at(Timestamp::now().as_second())
 }
 
 /// The minors that a cluster is likely to run or to be upgraded to at this Unix time, newest first. 1.35 was released in
 /// December 2025, and three more follow each year. These are suggestions: any other minor is accepted.
-fn likely_minors_at(unix_seconds: i64) -> Vec<String> {
+fn minors_to_suggest_at(unix_seconds: i64) -> Vec<String> {
     const DECEMBER_2025: i64 = 1_764_547_200;
     const SECONDS_A_MINOR: i64 = 365 * 86_400 / 3;
     let newest = 35 + ((unix_seconds - DECEMBER_2025) / SECONDS_A_MINOR).clamp(0, 1_000);
@@ -184,14 +196,14 @@ fn likely_minors_at(unix_seconds: i64) -> Vec<String> {
         .collect()
 }
 
-/// The value of a flag among the words, separated by a space or a `=`.
-fn flag_value<'a>(words: &'a [String], flag: &str) -> Option<&'a str> {
-    let behind = words
+/// The value of `flag` on a command line, written as `--flag value` or `--flag=value`.
+fn flag_value<'a>(typed_words: &'a [String], flag: &str) -> Option<&'a str> {
+    let behind = typed_words
         .iter()
         .position(|word| word == flag)
-        .and_then(|at| words.get(at + 1));
+        .and_then(|at| typed_words.get(at + 1));
     let joined = || {
-        words
+        typed_words
             .iter()
             .find_map(|word| word.strip_prefix(flag).and_then(|rest| rest.strip_prefix('=')))
     };
@@ -205,7 +217,7 @@ mod tests {
     #[test]
     fn minors_follow_the_calendar() {
         // This Unix time is on 30 November 2026.
-        let minors = likely_minors_at(1_796_000_000);
+        let minors = minors_to_suggest_at(1_796_000_000);
         assert_eq!(minors.first().map(String::as_str), Some("1.38"));
         assert!(minors.contains(&"1.37".to_owned()));
         assert!(minors.contains(&"1.32".to_owned()));
@@ -213,7 +225,7 @@ mod tests {
 
     #[test]
     fn what_is_offered_for_an_assumption_begins_one() {
-        for text in assume_value_prefixes() {
+        for text in value_prefixes_of_assume_flag() {
             let whole = if text.ends_with('/') {
                 format!("{text}a=1.36")
             } else {
@@ -237,14 +249,17 @@ mod tests {
     #[test]
     fn candidates_are_lines_and_a_directive() {
         let plain = CompletionCandidate::new("--target").help(Some("Where to".into()));
-        assert_eq!(format_candidates(&[plain]), "--target\tWhere to\n:4\n");
+        assert_eq!(candidates_in_cobra_format(&[plain]), "--target\tWhere to\n:4\n");
         assert_eq!(
-            format_candidates(&[CompletionCandidate::new("dumps/")]),
+            candidates_in_cobra_format(&[CompletionCandidate::new("dumps/")]),
             "dumps/\n:6\n"
         );
         for odd in ["a\nb", ":2", ":0+x[$(touch pwned)]"] {
-            assert_eq!(format_candidates(&[CompletionCandidate::new(odd)]), ":4\n");
+            assert_eq!(
+                candidates_in_cobra_format(&[CompletionCandidate::new(odd)]),
+                ":4\n"
+            );
         }
-        assert_eq!(format_candidates(&[]), ":4\n");
+        assert_eq!(candidates_in_cobra_format(&[]), ":4\n");
     }
 }

@@ -8,26 +8,26 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use crate::collect::kubeconfig::{Kubeconfig, files_of_this_run};
-use crate::collect::program::{self, ProcessGroup};
+use crate::collect::kubeconfig::{Kubeconfig, kubeconfig_paths_to_read};
+use crate::collect::program::{self, ProcessGroupGuard};
 
 /// How long completion waits for kubectl to list the namespaces.
 const KUBECTL_TIMEOUT: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Names {
+pub(super) struct KubeconfigNames {
     pub(super) contexts: BTreeSet<String>,
     pub(super) clusters: BTreeSet<String>,
     pub(super) users: BTreeSet<String>,
 }
 
-impl Names {
+impl KubeconfigNames {
     /// The names in the file of `--kubeconfig`, else in the files of `KUBECONFIG`, else in the file of the home
     /// directory.
     pub(super) fn from_kubeconfig_files(kubeconfig_path: Option<&str>) -> Self {
         let mut names = Self::default();
-        for file in files_of_this_run(kubeconfig_path.map(Path::new)) {
-            let Ok(read) = Kubeconfig::read(vec![file], true) else {
+        for file in kubeconfig_paths_to_read(kubeconfig_path.map(Path::new)) {
+            let Ok(read) = Kubeconfig::read_and_merge(vec![file], true) else {
                 continue;
             };
             names.contexts.extend(read.contexts.into_keys());
@@ -49,7 +49,7 @@ fn list_namespaces_with_kubectl(
     kubeconfig: Option<&str>,
     context: Option<&str>,
 ) -> Option<Vec<String>> {
-    let mut command = Command::new(program::find(kubectl).ok()?);
+    let mut command = Command::new(program::find_executable(kubectl).ok()?);
     command.args(["get", "namespaces", "--output=name", "--request-timeout=2s"]);
     for (flag, value) in [("--kubeconfig", kubeconfig), ("--context", context)] {
         if let Some(value) = value {
@@ -63,7 +63,7 @@ fn list_namespaces_with_kubectl(
     #[cfg(unix)]
     std::os::unix::process::CommandExt::process_group(&mut command, 0);
     let mut child = command.spawn().ok()?;
-    let group = ProcessGroup::new(Some(child.id()));
+    let group = ProcessGroupGuard::new(Some(child.id()));
     let mut out = child.stdout.take()?;
     // Another thread reads the pipe, so that a long list does not block kubectl.
     let reader = std::thread::spawn(move || {
@@ -83,7 +83,7 @@ fn list_namespaces_with_kubectl(
             }
         }
     };
-    group.release();
+    group.release_without_killing();
     let text = status.success().then(|| reader.join().ok()?.ok())??;
     let names = text.lines().filter_map(|line| line.strip_prefix("namespace/"));
     Some(names.map(str::to_owned).collect())
@@ -99,12 +99,15 @@ mod tests {
         let path = directory.path().join("config");
         let text = "apiVersion: v1\nkind: Config\ncontexts:\n- name: prod\n  context: {cluster: c, user: u}\n- name: dev\nclusters:\n- name: c\nusers: null\n";
         std::fs::write(&path, text).unwrap();
-        let names = Names::from_kubeconfig_files(path.to_str());
+        let names = KubeconfigNames::from_kubeconfig_files(path.to_str());
         assert_eq!(Vec::from_iter(names.contexts), ["dev", "prod"]);
         assert_eq!(Vec::from_iter(names.clusters), ["c"]);
         assert!(names.users.is_empty());
 
         std::fs::write(&path, "contexts: [").unwrap();
-        assert_eq!(Names::from_kubeconfig_files(path.to_str()), Names::default());
+        assert_eq!(
+            KubeconfigNames::from_kubeconfig_files(path.to_str()),
+            KubeconfigNames::default()
+        );
     }
 }

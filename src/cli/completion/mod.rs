@@ -7,4 +7,4 @@ mod script;
 mod shim;
 
 pub(super) use candidates::print_completions;
-pub(super) use script::print_or_install_script;
+pub(super) use script::print_or_install_completion_script;

@@ -5,8 +5,11 @@ use crate::cli::message::Failure;
 use crate::cli::output;
 use crate::cli::values::ShellName;
 
-/// Prints the script of a shell, or installs the one for kubectl.
-pub(in crate::cli) fn print_or_install_script(shell: ShellName, install: bool) -> Result<u8, Failure> {
+/// Prints the completion script for a shell, or with `install` installs the one that kubectl runs.
+pub(in crate::cli) fn print_or_install_completion_script(
+    shell: ShellName,
+    install: bool,
+) -> Result<u8, Failure> {
     let text = match shell {
         ShellName::Bash => include_str!("kubectl-skew.bash"),
         ShellName::Zsh => include_str!("kubectl-skew.zsh"),

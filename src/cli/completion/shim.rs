@@ -13,7 +13,7 @@ pub(super) const TEXT: &str = "\
 exec kubectl-skew __complete \"$@\"
 ";
 
-/// Writes the script into the directory of the plugin that kubectl runs.
+/// Writes `kubectl_complete-skew`, the script that kubectl runs for completion, into the directory of the plugin.
 pub(super) fn install_kubectl_completion_script() -> Result<u8, Failure> {
     // On Windows, kubectl takes the plugin's name for `skew.exe`, and never asks the script about `skew`.
     if cfg!(windows) {
@@ -21,7 +21,7 @@ pub(super) fn install_kubectl_completion_script() -> Result<u8, Failure> {
             "type kubectl-skew instead, and complete it with: kubectl skew completion powershell | Out-String | Invoke-Expression",
         ));
     }
-    let Some(directory) = plugin_directory() else {
+    let Some(directory) = plugin_directory_in_path() else {
         return Err(
             Failure::new("cannot find kubectl-skew in PATH, so its directory is unknown")
                 .hint("write it yourself: kubectl skew completion kubectl > DIRECTORY_IN_PATH/kubectl_complete-skew"),
@@ -44,14 +44,14 @@ pub(super) fn install_kubectl_completion_script() -> Result<u8, Failure> {
     {
         use std::os::unix::fs::PermissionsExt as _;
         std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o755)).map_err(|error| {
-            Failure::new(format!("cannot make {} executable", path.display())).because(error.to_string())
+            Failure::new(format!("cannot make {} executable", path.display())).with_cause(error.to_string())
         })?;
     }
     output::print_and_succeed(format!("{}\n", path.display()).as_bytes())
 }
 
 /// The first directory of PATH that contains the plugin.
-fn plugin_directory() -> Option<PathBuf> {
+fn plugin_directory_in_path() -> Option<PathBuf> {
     std::env::split_paths(&std::env::var_os("PATH")?)
         .filter(|directory| directory.is_absolute())
         .find(|directory| directory.join("kubectl-skew").is_file())

@@ -6,15 +6,15 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use clap::ArgMatches;
 
-use super::members::{Member, members_from_flags};
+use super::members::{FleetCluster, fleet_clusters_from_flags};
 use crate::cli::flags::CommandLine;
 use crate::cli::message::{self, Failure};
-use crate::cli::request::Showing;
+use crate::cli::request::OutputSettings;
 use crate::cli::{output, request, sources};
-use crate::collect::masking::Masker;
+use crate::collect::masking::SecretMasker;
 use crate::inventory::observed::{Listing, Observed};
 use crate::inventory::read_gap::ReadFault;
-use crate::judge::{Options, Origin, Snapshot, Unread};
+use crate::judge::{Options, Snapshot, SnapshotFailure, SnapshotOrigin};
 use crate::policy::question::FailOn;
 use crate::progress_line;
 use crate::render::{fleet, sentences};
@@ -27,13 +27,13 @@ pub(in crate::cli) fn judge_and_report_clusters(
     matches: &ArgMatches,
 ) -> Result<u8, Failure> {
     let options = request::options_from_flags(flags)?;
-    let showing = request::showing_from_flags(flags);
-    showing.reject_overwriting_output_files()?;
+    let showing = request::output_settings_from_flags(flags);
+    showing.reject_colliding_output_files()?;
     for format in std::iter::once(showing.format).chain(showing.files.iter().map(|file| file.format)) {
         fleet::check(format).map_err(|error| crate::cli::usage::usage_error(error.to_string()))?;
     }
-    warn_of_ignored_flags(&showing);
-    let members = members_from_flags(flags, matches)?;
+    warn_of_ignored_node_display_flags(&showing);
+    let members = fleet_clusters_from_flags(flags, matches)?;
     let Some(JudgedFleet { fleet, masker, .. }) = read_and_judge_clusters(flags, &members, &options)? else {
         return Ok(sources::INTERRUPTED);
     };
@@ -45,30 +45,33 @@ pub(in crate::cli) fn judge_and_report_clusters(
             message::warn(&masker.mask(&format!("{}: {note}", row.names[0])));
         }
     }
-    let (fleet, masker, file_style) = (&fleet, &masker, showing.file_style());
+    let (fleet, masker, file_style) = (&fleet, &masker, showing.style_for_output_files());
     let content = |format, style| {
         move |out: &mut dyn std::io::Write| {
-            fleet::write(fleet, format, style, &mut masker.masking_writer(out))
+            fleet::write(fleet, format, style, &mut masker.report_masking_writer(out))
         }
     };
     let files = showing.files.iter();
     output::write_files(files.map(|file| (file.path.as_path(), content(file.format, &file_style))))?;
-    for line in fleet::notes(fleet, showing.format, &showing.style) {
-        message::print_note(&masker.mask(&line), showing.style.utf8);
+    for line in fleet::gate_failure_lines_for_stderr(fleet, showing.format, &showing.style) {
+        message::print_note_to_stderr(&masker.mask(&line), showing.style.utf8);
     }
     output::stream_to_stdout(&content(showing.format, &showing.style))?;
     Ok(fleet.exit_code)
 }
 
 /// Warns if flags that select or sort nodes were given, but no output shows nodes.
-fn warn_of_ignored_flags(showing: &Showing) {
-    let (style, file_style) = (&showing.style, showing.file_style());
-    let mut files = showing.files.iter();
-    if fleet::shows_nodes(showing.format, style) || files.any(|it| fleet::shows_nodes(it.format, &file_style))
+fn warn_of_ignored_node_display_flags(settings: &OutputSettings) {
+    let (style, file_style) = (&settings.style, settings.style_for_output_files());
+    let mut files = settings.files.iter();
+    if fleet::output_lists_nodes(settings.format, style)
+        || files.any(|it| fleet::output_lists_nodes(it.format, &file_style))
     {
         return;
     }
-    let chosen = style.selects_rows().then(|| (style.row_flags(), "chooses"));
+    let chosen = style
+        .has_node_filter()
+        .then(|| (style.node_filter_cli_flags(), "chooses"));
     let ordered = style.sort_by.map(|_| ("--sort-by".to_owned(), "orders"));
     for (flags, does) in chosen.into_iter().chain(ordered) {
         message::warn(&format!(
@@ -80,7 +83,7 @@ fn warn_of_ignored_flags(showing: &Showing) {
 pub(in crate::cli) struct JudgedFleet {
     pub(in crate::cli) fleet: Fleet,
     /// Masks the credentials of all clusters in the output.
-    pub(in crate::cli) masker: Masker,
+    pub(in crate::cli) masker: SecretMasker,
     /// The snapshot of each cluster, which `-i` needs to open it. `None` without `-i`, or if the cluster could not be
     /// judged.
     pub(in crate::cli) kept: Vec<Option<Snapshot>>,
@@ -89,19 +92,19 @@ pub(in crate::cli) struct JudgedFleet {
 /// Reads and judges all clusters, several at a time. Returns `None` after Ctrl-C.
 pub(in crate::cli) fn read_and_judge_clusters(
     flags: &CommandLine,
-    members: &[Member],
+    members: &[FleetCluster],
     options: &Options,
 ) -> Result<Option<JudgedFleet>, Failure> {
     #[cfg(feature = "live")]
     sources::exit_on_interrupt();
     let done = AtomicUsize::new(0);
-    let unmatched = Arc::from(options.unmatched_waivers());
+    let unmatched = Arc::from(options.waiver_results_without_any_match());
     let shared = |mut row: FleetRow| {
-        row.report.share_waivers(&unmatched);
+        row.report.use_shared_copy_of_unmatched_waivers(&unmatched);
         row
     };
-    let results = map_in_parallel(members, flags.fleet.max_parallel, |member| {
-        let result = match read_member(member) {
+    let results = map_in_parallel_until_interrupted(members, flags.fleet.max_parallel, |member| {
+        let result = match read_fleet_cluster(member) {
             Ok(snapshot) => {
                 sources::warn_of_unchecked_drains(
                     &snapshot,
@@ -112,54 +115,56 @@ pub(in crate::cli) fn read_and_judge_clusters(
                 (
                     snapshot.masker.clone(),
                     kept,
-                    judge_member(member, options, snapshot).map(shared),
+                    judge_cluster_into_fleet_row(member, options, snapshot).map(shared),
                 )
             }
-            Err(Unread::Failed(failure) | Unread::Unreachable(failure)) => {
-                (Masker::default(), None, Err(failure))
+            Err(SnapshotFailure::Failed(failure) | SnapshotFailure::Unreachable(failure)) => {
+                (SecretMasker::default(), None, Err(failure))
             }
-            Err(Unread::Interrupted) => return None,
+            Err(SnapshotFailure::Interrupted) => return None,
         };
         let done = sentences::of(done.fetch_add(1, Ordering::Relaxed) + 1, members.len(), "cluster");
         match &member.reading.origin {
             // The progress would overwrite the prompt of a credential plugin.
             #[cfg(feature = "live")]
-            Origin::Live { connect, .. } if connect.shared.is_prompting() => {}
-            _ => progress_line::show(format!("{done} read")),
+            SnapshotOrigin::Live { connect, .. } if connect.shared.is_credential_plugin_prompting() => {}
+            _ => progress_line::show_progress_line(format!("{done} read")),
         }
         Some(result)
     });
-    progress_line::clear();
+    progress_line::clear_progress_line();
     let Some(results) = results else { return Ok(None) };
-    let (mut rows, mut kept, mut masker) = (Vec::new(), Vec::new(), Masker::default());
+    let (mut rows, mut kept, mut masker) = (Vec::new(), Vec::new(), SecretMasker::default());
     for (member, (credentials, snapshot, row)) in members.iter().zip(results) {
         masker.add(credentials.secrets());
         kept.push(snapshot.filter(|_| row.is_ok()));
-        rows.push(row.or_else(|failure| row_for_failure(member, options, &failure).map(shared))?);
+        rows.push(
+            row.or_else(|failure| fleet_row_for_failed_cluster(member, options, &failure).map(shared))?,
+        );
     }
     let fleet = Fleet::new(rows, options.question.fail_on == Some(FailOn::Never));
     Ok(Some(JudgedFleet { fleet, masker, kept }))
 }
 
-/// Runs `work` for each cluster on up to `max_threads` threads, and returns the results in the order of `members`. Returns
-/// `None` after Ctrl-C.
-fn map_in_parallel<T: Send>(
-    members: &[Member],
+/// Runs `work` for each cluster on up to `max_threads` threads, and returns the results in the order of `clusters`.
+/// Returns `None` if `work` does so for any cluster, as it does after Ctrl-C.
+fn map_in_parallel_until_interrupted<T: Send>(
+    clusters: &[FleetCluster],
     max_threads: u8,
-    work: impl Fn(&Member) -> Option<T> + Sync,
+    work: impl Fn(&FleetCluster) -> Option<T> + Sync,
 ) -> Option<Vec<T>> {
     let next = AtomicUsize::new(0);
-    let done: Vec<Mutex<Option<T>>> = members.iter().map(|_| Mutex::default()).collect();
+    let done: Vec<Mutex<Option<T>>> = clusters.iter().map(|_| Mutex::default()).collect();
     std::thread::scope(|scope| {
-        for _ in 0..usize::from(max_threads).min(members.len()) {
+        for _ in 0..usize::from(max_threads).min(clusters.len()) {
             scope.spawn(|| {
                 loop {
                     let index = next.fetch_add(1, Ordering::Relaxed);
-                    let (Some(member), Some(slot)) = (members.get(index), done.get(index)) else {
+                    let (Some(member), Some(slot)) = (clusters.get(index), done.get(index)) else {
                         break;
                     };
                     let Some(result) = work(member) else {
-                        next.store(members.len(), Ordering::Relaxed);
+                        next.store(clusters.len(), Ordering::Relaxed);
                         break;
                     };
                     *slot.lock().unwrap_or_else(PoisonError::into_inner) = Some(result);
@@ -173,8 +178,8 @@ fn map_in_parallel<T: Send>(
 }
 
 /// Judges the snapshot of one cluster, and returns its row in the list of clusters.
-pub(in crate::cli) fn judge_member(
-    member: &Member,
+pub(in crate::cli) fn judge_cluster_into_fleet_row(
+    member: &FleetCluster,
     options: &Options,
     snapshot: Snapshot,
 ) -> Result<FleetRow, Failure> {
@@ -187,22 +192,27 @@ pub(in crate::cli) fn judge_member(
     })
 }
 
-fn read_member(member: &Member) -> Result<Snapshot, Unread> {
+fn read_fleet_cluster(member: &FleetCluster) -> Result<Snapshot, SnapshotFailure> {
     #[cfg(feature = "live")]
-    if let Origin::Live { connect, .. } = &member.reading.origin {
+    if let SnapshotOrigin::Live { connect, .. } = &member.reading.origin {
         let stderr = Box::new(message::PrefixedStderr::new(&member.names[0]));
-        return (member.reading).read_with(crate::collect::connect::Console::to(connect.verbosity, stderr));
+        return (member.reading)
+            .read_with_console(crate::collect::connect::Console::to(connect.verbosity, stderr));
     }
     member.reading.read().inspect(sources::print_snapshot_warnings)
 }
 
-/// The row of a cluster that could not be judged. Its report says that nothing was read.
-fn row_for_failure(member: &Member, options: &Options, failure: &Failure) -> Result<FleetRow, Failure> {
-    message::warn(&format!("{}: {}", member.names[0], failure.with_hint()));
+/// The row, in the list of clusters, of a cluster that could not be checked. Its report says that nothing was read.
+fn fleet_row_for_failed_cluster(
+    member: &FleetCluster,
+    options: &Options,
+    failure: &Failure,
+) -> Result<FleetRow, Failure> {
+    message::warn(&format!("{}: {}", member.names[0], failure.message_with_hint()));
     let fault = ReadFault::NoConnection {
-        detail: Some(failure.line()),
+        detail: Some(failure.message_in_one_line()),
     };
-    let is_live = !matches!(member.reading.origin, Origin::Files(_));
+    let is_live = !matches!(member.reading.origin, SnapshotOrigin::Files(_));
     let observed = Observed {
         nodes: Listing::Failed(fault.clone()),
         pods: Listing::Failed(fault),
@@ -230,7 +240,7 @@ fn row_for_failure(member: &Member, options: &Options, failure: &Failure) -> Res
     Ok(FleetRow {
         names: member.names.clone(),
         is_done: false,
-        unjudged: Some(failure.line()),
+        unjudged: Some(failure.message_in_one_line()),
         report,
     })
 }

@@ -5,32 +5,32 @@ use std::time::{Duration, Instant};
 
 use jiff::Timestamp;
 
-use super::{CheckOutcome, NOT_REACHED, Printer};
+use super::{CheckOutcome, NOT_REACHED, ProgressPrinter};
 use crate::cli::message::{self, Failure};
 use crate::cli::sources::{self, INTERRUPTED};
 use crate::cli::wait_flags::WaitFlags;
 use crate::collect::connect::kill_running_credential_plugins;
 use crate::collect::update::Update;
-use crate::judge::{Origin, Reading, Snapshot, Unread, Updates};
+use crate::judge::{ClusterUpdates, Snapshot, SnapshotFailure, SnapshotOrigin, SnapshotRequest};
 
-/// The time that the first read gets even if the timeout is shorter.
+/// The least time that `kubectl skew wait` allows for its first read of the cluster, even if `--timeout` is shorter.
 const MIN_FIRST_READ_TIME: Duration = Duration::from_secs(10);
 
 /// Watches the cluster until the conditions hold or the time is over, and returns the exit code. An unreachable cluster
 /// is retried even before the first read, because the upgrade may have restarted its kube-apiserver already. Any other
 /// failure ends the wait only if nothing was read yet.
 pub(super) fn watch_until_conditions_hold(
-    reading: Reading,
+    request: SnapshotRequest,
     flags: &WaitFlags,
-    printer: &mut Printer,
+    printer: &mut ProgressPrinter,
 ) -> Result<u8, Failure> {
     sources::exit_on_interrupt();
-    let connection = match &reading.origin {
-        Origin::Live { connect, .. } => connect.kubectl_flags(),
-        Origin::Files(_) | Origin::Example(_) => String::new(),
+    let connection = match &request.origin {
+        SnapshotOrigin::Live { connect, .. } => connect.flags_for_kubectl_hint(),
+        SnapshotOrigin::Files(_) | SnapshotOrigin::Example(_) => String::new(),
     };
     let hint = format!("check it with \"kubectl version{connection}\"");
-    let (begun, updates) = (Instant::now(), read_updates_in_background(reading));
+    let (begun, updates) = (Instant::now(), stream_updates_with_login_time(request));
     let mut limit = flags.timeout.max(MIN_FIRST_READ_TIME);
     let mut never_read = Some(Failure::new("the cluster did not answer in time").hint(hint));
     // Since when the cluster cannot be read, and the last reason.
@@ -50,7 +50,7 @@ pub(super) fn watch_until_conditions_hold(
             Ok(Update::Changed(cluster, as_of)) => {
                 never_read = None;
                 if lost.take().is_some() && cluster.has_listed_nodes_and_pods() {
-                    message::print_note("the cluster can be read again", true);
+                    message::print_note_to_stderr("the cluster can be read again", true);
                 }
                 let holds = match printer.check_and_print_progress(cluster)? {
                     CheckOutcome::Holds => true,
@@ -58,7 +58,7 @@ pub(super) fn watch_until_conditions_hold(
                     CheckOutcome::TooNew => return Ok(NOT_REACHED),
                 };
                 if holds && held_since.is_none() && !flags.settle.is_zero() {
-                    message::print_note(
+                    message::print_note_to_stderr(
                         &format!(
                             "all conditions hold; waiting {} for them to settle",
                             format_duration(flags.settle)
@@ -80,10 +80,10 @@ pub(super) fn watch_until_conditions_hold(
                 continue;
             }
             Ok(Update::Stale(why)) => why,
-            Err(Unread::Interrupted) => return Ok(INTERRUPTED),
-            Err(Unread::Failed(failure)) if never_read.is_some() => return Err(failure),
-            Err(Unread::Failed(failure) | Unread::Unreachable(failure)) => {
-                let why = failure.line();
+            Err(SnapshotFailure::Interrupted) => return Ok(INTERRUPTED),
+            Err(SnapshotFailure::Failed(failure)) if never_read.is_some() => return Err(failure),
+            Err(SnapshotFailure::Failed(failure) | SnapshotFailure::Unreachable(failure)) => {
+                let why = failure.message_in_one_line();
                 never_read = never_read.and(Some(failure));
                 why
             }
@@ -104,12 +104,12 @@ pub(super) fn watch_until_conditions_hold(
     let code = printer.print_unmet_conditions_and_return_exit_code();
     if let Some((since, why)) = lost {
         let since = since.strftime("%H:%M:%S UTC");
-        message::print_note(
+        message::print_note_to_stderr(
             &format!("the cluster could not be read since {since}, and may have changed: {why}"),
             true,
         );
     } else if held_since.is_some() {
-        message::print_note(
+        message::print_note_to_stderr(
             &format!(
                 "the conditions hold, but not yet for {}",
                 format_duration(flags.settle)
@@ -130,11 +130,16 @@ fn format_duration(duration: Duration) -> String {
 
 /// Reads the updates of the cluster in a thread, because a read can block for many seconds and must not delay the
 /// timeout. Each update comes with the time that a credential plugin took to log in.
-fn read_updates_in_background(reading: Reading) -> Receiver<(Result<Update<Snapshot>, Unread>, Duration)> {
+fn stream_updates_with_login_time(
+    request: SnapshotRequest,
+) -> Receiver<(Result<Update<Snapshot>, SnapshotFailure>, Duration)> {
     let (sender, receiver) = sync_channel(0);
     std::thread::spawn(move || {
-        let mut updates = Updates::of(&reading).expect("the cluster is live");
-        while sender.send((updates.read(), updates.follower.login)).is_ok() {}
+        let mut updates = ClusterUpdates::for_live_cluster(&request).expect("the cluster is live");
+        while sender
+            .send((updates.next_update(), updates.follower.login))
+            .is_ok()
+        {}
     });
     receiver
 }

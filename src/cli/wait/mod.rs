@@ -12,15 +12,15 @@ use super::message::{self, Failure};
 use super::usage::usage_error;
 use super::wait_flags::WaitFlags;
 use super::{memory, output, request, sources};
-use crate::ci_commands::{Escapes, escape_ci_runner_commands};
+use crate::ci_commands::{CiCommandEscapes, escape_ci_runner_commands};
 use crate::inventory::assumption::AssumeError;
 use crate::inventory::selector::NodeSelector;
 use crate::inventory::{self, ReadOptions};
-use crate::judge::{Origin, Reading, Snapshot};
-use crate::platforms::Spec;
+use crate::judge::{Snapshot, SnapshotOrigin, SnapshotRequest};
+use crate::platforms::PlatformSpec;
 use crate::render::{self, escape::visible};
 use crate::risks;
-use crate::wait::{Alarm, Alarms, Cluster, Condition, Progress, Wait};
+use crate::wait::{Alarm, Alarms, Condition, ConditionProgress, ObservedCluster, WaitTracker};
 
 const NOT_REACHED: u8 = 2;
 
@@ -36,10 +36,10 @@ pub(super) fn wait_for_conditions(
         ));
     }
     let conditions = parse_conditions(&wait_flags.conditions)?;
-    let mut reading = reading_for_conditions(flags, matches, &conditions)?;
+    let mut reading = snapshot_request_for_conditions(flags, matches, &conditions)?;
     let exclude = flags.what_if.exclude.clone();
-    let mut printer = Printer {
-        wait: Wait::new(conditions, exclude, flags.target.rollback),
+    let mut printer = ProgressPrinter {
+        wait: WaitTracker::new(conditions, exclude, flags.target.rollback),
         options: ReadOptions {
             pool_label: reading.scope.pool_label.clone(),
         },
@@ -51,7 +51,7 @@ pub(super) fn wait_for_conditions(
         fails_on_newer: wait_flags.fail_on_newer,
     };
     #[cfg(feature = "live")]
-    if !wait_flags.timeout.is_zero() && matches!(reading.origin, Origin::Live { .. }) {
+    if !wait_flags.timeout.is_zero() && matches!(reading.origin, SnapshotOrigin::Live { .. }) {
         if wait_flags.settle >= wait_flags.timeout {
             return Err(usage_error(
                 "--settle must be shorter than --timeout, or the wait could never end in time".to_owned(),
@@ -63,14 +63,14 @@ pub(super) fn wait_for_conditions(
     if !wait_flags.settle.is_zero() {
         message::warn("--settle is ignored, because -f and --timeout 0 look only once");
     }
-    memory::replace_object_cap_with_memory_limit(&mut reading);
+    memory::limit_memory_instead_of_object_count(&mut reading);
     match sources::read_cluster(&reading) {
         Ok(cluster) => Ok(match printer.check_and_print_progress(cluster)? {
             CheckOutcome::Holds => 0,
             CheckOutcome::Pending => printer.print_unmet_conditions_and_return_exit_code(),
             CheckOutcome::TooNew => NOT_REACHED,
         }),
-        Err(unread) => sources::exit_code_or_failure(unread),
+        Err(unread) => sources::interrupt_exit_code_or_read_failure(unread),
     }
 }
 
@@ -89,33 +89,33 @@ fn parse_conditions(condition_texts: &[String]) -> Result<Vec<Condition>, Failur
     parsed.map_err(|failure| failure.hint("see 'kubectl skew wait --help'"))
 }
 
-fn reading_for_conditions(
+fn snapshot_request_for_conditions(
     flags: &CommandLine,
     matches: &ArgMatches,
     conditions: &[Condition],
-) -> Result<Reading, Failure> {
+) -> Result<SnapshotRequest, Failure> {
     for selector in &flags.what_if.exclude {
         if let NodeSelector::Component(component) = selector {
             return Err(
-                usage_error("--exclude".to_owned()).because(AssumeError::NotNodes(*component).to_string())
+                usage_error("--exclude".to_owned()).with_cause(AssumeError::NotNodes(*component).to_string())
             );
         }
     }
-    let mut reading = request::reading_from_flags(flags, matches, false)?;
-    if reading.scope.server_version.is_some() && !matches!(reading.origin, Origin::Files(_)) {
+    let mut reading = request::snapshot_request_from_flags(flags, matches, false)?;
+    if reading.scope.server_version.is_some() && !matches!(reading.origin, SnapshotOrigin::Files(_)) {
         return Err(usage_error(
             "--server-version would hide the version that is awaited; use it only with -f".to_owned(),
         ));
     }
-    let labels = conditions.iter().flat_map(Condition::label_keys);
+    let labels = conditions.iter().flat_map(Condition::selector_label_keys);
     reading.scope.labels.extend(labels.map(str::to_owned));
     // No condition is about kubectl, so it is not run.
     reading.scope.kubectl_version = Some(String::new());
     Ok(reading)
 }
 
-struct Printer {
-    wait: Wait,
+struct ProgressPrinter {
+    wait: WaitTracker,
     options: ReadOptions,
     /// The progress line that was last printed for each condition.
     lines: Vec<String>,
@@ -135,25 +135,31 @@ enum CheckOutcome {
     TooNew,
 }
 
-impl Printer {
+impl ProgressPrinter {
     /// Checks the conditions, and prints the progress lines that have changed, and any kubelet that is too new.
     fn check_and_print_progress(&mut self, cluster: Snapshot) -> Result<CheckOutcome, Failure> {
         let masker = cluster.masker;
         let inventory = inventory::read(cluster.observed, &self.options);
-        let unchecked = risks::unchecked(&inventory, false);
-        let all = self.wait.check(Cluster {
+        let unchecked = risks::skipped_checks(&inventory, false);
+        let all = self.wait.check_conditions(ObservedCluster {
             inventory: &inventory,
-            unread_controllers: unchecked.iter().find(|it| it.hides_controllers()),
+            unread_controllers: unchecked
+                .iter()
+                .find(|it| it.leaves_k0s_controller_versions_unknown()),
         });
-        let platform = Spec::of(&inventory);
+        let platform = PlatformSpec::that_upgrades_control_plane(&inventory);
         self.lines.resize(all.len(), String::new());
         for (progress, last) in all.iter().zip(&mut self.lines) {
-            let mut parts = vec![render::wait::progress(progress, cluster.source.mode, platform)];
+            let mut parts = vec![render::wait::wait_progress_line(
+                progress,
+                cluster.source.mode,
+                platform,
+            )];
             parts.extend(render::wait::waiting_for_text(progress, &inventory));
             let line = format!("{}\n", visible(&masker.mask(&parts.join("; "))));
             if line != *last {
                 // A closed pipe does not end the wait: the exit code is what the next command depends on.
-                output::write_stdout(escape_ci_runner_commands(&line, Escapes::SHOWN).as_bytes())?;
+                output::write_stdout(escape_ci_runner_commands(&line, CiCommandEscapes::SHOWN).as_bytes())?;
                 *last = line;
             }
         }
@@ -174,20 +180,21 @@ impl Printer {
                     ..alarm
                 })
             });
-        self.alarms.replace_current(stuck, self.begun.elapsed());
+        self.alarms.set_current_alarms(stuck, self.begun.elapsed());
         self.print_due_warnings();
         if self.fails_on_newer
             && let lines @ [_, ..] =
                 &render::wait::too_new_kubelet_messages(&all, &inventory, &cluster.source)[..]
         {
             for line in lines {
-                message::print_note(&masker.mask(line), true);
+                message::print_note_to_stderr(&masker.mask(line), true);
             }
             return Ok(CheckOutcome::TooNew);
         }
-        let why =
-            |progress: &Progress| masker.mask(&render::wait::why_condition_is_unmet(progress, &inventory));
-        self.not_reached = all.iter().filter(|it| !it.holds()).map(why).collect();
+        let why = |progress: &ConditionProgress| {
+            masker.mask(&render::wait::why_condition_is_unmet(progress, &inventory))
+        };
+        self.not_reached = all.iter().filter(|it| !it.is_condition_met()).map(why).collect();
         Ok(if self.not_reached.is_empty() {
             CheckOutcome::Holds
         } else {
@@ -197,14 +204,16 @@ impl Printer {
 
     fn print_due_warnings(&mut self) {
         self.alarms
-            .take_due_lines(self.begun.elapsed())
+            .take_new_due_warnings(self.begun.elapsed())
             .for_each(message::warn);
     }
 
     fn print_unmet_conditions_and_return_exit_code(&mut self) -> u8 {
-        self.alarms.take_due_lines(Duration::MAX).for_each(message::warn);
+        self.alarms
+            .take_new_due_warnings(Duration::MAX)
+            .for_each(message::warn);
         for line in &self.not_reached {
-            message::print_note(line, true);
+            message::print_note_to_stderr(line, true);
         }
         NOT_REACHED
     }

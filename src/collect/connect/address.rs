@@ -22,14 +22,14 @@ pub enum AddressError {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Address {
+pub(crate) struct ServerAddress {
     /// The server's URL, with a scheme and a trailing slash, and without a query.
     pub(crate) uri: Uri,
     /// User name and password before the host. Go sends them in preference to all other credentials.
-    pub(crate) login: Option<Login>,
+    pub(crate) login: Option<UserAndPassword>,
 }
 
-impl Address {
+impl ServerAddress {
     /// Parses an address; errors call it `name_in_errors`.
     pub(crate) fn parse(text: &str, name_in_errors: &str) -> Result<Self, AddressError> {
         let shape = || AddressError::Shape(name_in_errors.to_owned());
@@ -50,7 +50,7 @@ impl Address {
         if !text.contains("://") && !matches!(path, "" | "/") {
             return Err(shape());
         }
-        let (login, host) = Login::split(authority).ok_or_else(shape)?;
+        let (login, host) = UserAndPassword::split_from_url_authority(authority).ok_or_else(shape)?;
         percent_decoded(path).ok_or_else(shape)?;
         let path = path.replace('#', "%23");
         let parts = path.split('/').filter(|part| !part.is_empty());
@@ -90,16 +90,16 @@ impl Address {
     }
 
     /// The address as it can be given to `--server`, without user name and password.
-    pub(crate) fn without_login(&self) -> String {
+    pub(crate) fn url_without_user_and_password(&self) -> String {
         self.uri.to_string().trim_end_matches('/').to_owned()
     }
 
     /// The address in a normal form, which is equal for all its spellings.
-    pub(super) fn normalized(&self) -> String {
+    pub(super) fn normalized_url(&self) -> String {
         self.origin().to_ascii_lowercase() + self.uri.path().trim_end_matches('/')
     }
 
-    /// Scheme, host and port, for messages and the report.
+    /// The scheme, host and port of the API server's URL, as messages and the report show it.
     pub(crate) fn origin(&self) -> String {
         let scheme = self.uri.scheme_str().unwrap_or("https");
         format!(
@@ -111,14 +111,14 @@ impl Address {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Login {
+pub(crate) struct UserAndPassword {
     pub(crate) user: String,
     pub(crate) password: SecretString,
     /// The user name and password as they are written in the address, with their percent escapes.
     written: Option<SecretString>,
 }
 
-impl Login {
+impl UserAndPassword {
     pub(crate) fn new(user: &str, password: SecretString) -> Self {
         Self {
             user: user.to_owned(),
@@ -127,8 +127,9 @@ impl Login {
         }
     }
 
-    /// Splits the login from the authority of a URL; `None` if its escapes are invalid.
-    pub(crate) fn split(authority: &str) -> Option<(Option<Self>, &str)> {
+    /// Splits `user:password@host` into the user and password, if present, and the host. `None` if the part before `@` has
+    /// an invalid character or escape.
+    pub(crate) fn split_from_url_authority(authority: &str) -> Option<(Option<Self>, &str)> {
         let Some((written, host)) = authority.rsplit_once('@') else {
             return Some((None, authority));
         };
@@ -147,7 +148,7 @@ impl Login {
         Some((Some(login), host))
     }
 
-    pub(crate) fn basic_authorization(&self) -> SecretString {
+    pub(crate) fn basic_authorization_header(&self) -> SecretString {
         SecretString::new(format!("Basic {}", self.base64_user_and_password()))
     }
 
@@ -156,7 +157,7 @@ impl Login {
     }
 
     /// The password in every form that must be masked in messages.
-    pub(crate) fn secrets(&self) -> impl Iterator<Item = SecretString> {
+    pub(crate) fn secrets_to_mask(&self) -> impl Iterator<Item = SecretString> {
         let written = self.written.clone();
         let password = written.as_ref().and_then(|it| it.expose().split_once(':'));
         let password = password.map(|(_, password)| SecretString::new(password));
@@ -227,13 +228,13 @@ mod tests {
             ),
             ("10.0.0.1:6443/", "http://10.0.0.1:6443/", "http://10.0.0.1:6443"),
         ] {
-            let address = Address::parse(text, "--server").unwrap();
+            let address = ServerAddress::parse(text, "--server").unwrap();
             let read = (address.uri.to_string(), address.origin());
             assert_eq!((read.0.as_str(), read.1.as_str()), (uri, origin), "{text}");
         }
-        let address = Address::parse("https://[::1]:6443", "--server").unwrap();
+        let address = ServerAddress::parse("https://[::1]:6443", "--server").unwrap();
         assert_eq!((address.host(), &address.login), ("::1", &None));
-        let login = Address::parse("https://ann:p@%77@k.example", "--server")
+        let login = ServerAddress::parse("https://ann:p@%77@k.example", "--server")
             .unwrap()
             .login
             .unwrap();
@@ -261,11 +262,11 @@ mod tests {
             "https://k.example ",
             "\u{1b}[2J",
         ] {
-            let error = Address::parse(text, "--server").unwrap_err();
+            let error = ServerAddress::parse(text, "--server").unwrap_err();
             assert_eq!(error.to_string(), "--server is not a URL or HOST:PORT", "{text}");
         }
         for text in ["ftp://ann:s3cret@k.example", "ann:s3cret@https://k.example"] {
-            let error = Address::parse(text, "--server").unwrap_err();
+            let error = ServerAddress::parse(text, "--server").unwrap_err();
             assert_eq!(
                 error.to_string(),
                 "--server does not begin with https:// or http://",

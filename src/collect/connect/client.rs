@@ -21,25 +21,25 @@ use tower::{BoxError, Service, ServiceExt};
 use tower_http::decompression::DecompressionLayer;
 
 use super::ConnectError;
-use super::address::Address;
+use super::address::ServerAddress;
 use super::credentials::Credentials;
 use super::proxy::Proxy;
-use super::settings::Settings;
-use super::tls::{KeepAlert, Trust, client_config};
+use super::settings::ConnectionSettings;
+use super::tls::{ServerTrust, TlsAlertPreservingStream, client_config};
 
 /// The time limit for opening a TCP connection, as in client-go.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The settings, address, proxy, certificate authority and credentials that a client is built from.
 pub(super) struct ClientSettings<'a> {
-    pub(super) settings: &'a Settings,
-    pub(super) address: &'a Address,
+    pub(super) settings: &'a ConnectionSettings,
+    pub(super) address: &'a ServerAddress,
     pub(super) proxy: Option<&'a Proxy>,
     pub(super) authority: Option<&'a [u8]>,
     pub(super) credentials: &'a Credentials,
 }
 
-/// Builds clients from one configuration. Each client has its own connections.
+/// Builds HTTP clients for one API server from one configuration. Each client has its own connections.
 pub(crate) struct ClientFactory {
     config: Config,
     tls: ClientConfig,
@@ -48,27 +48,30 @@ pub(crate) struct ClientFactory {
 }
 
 impl ClientFactory {
-    pub(super) fn new(prepared: &ClientSettings<'_>) -> Result<Self, ConnectError> {
-        let cluster = &prepared.settings.cluster;
+    pub(super) fn new(client_settings: &ClientSettings<'_>) -> Result<Self, ConnectError> {
+        let cluster = &client_settings.settings.cluster;
         let name = cluster
             .tls_server_name
             .clone()
-            .filter(|_| prepared.address.is_tls());
+            .filter(|_| client_settings.address.is_tls());
         let server_name = name.map(ServerName::try_from).transpose();
         Ok(Self {
-            config: kube_config(prepared)?,
-            tls: client_config(&server_trust(prepared), prepared.credentials.identity.as_ref())?,
+            config: kube_client_config(client_settings)?,
+            tls: client_config(
+                &how_to_verify_server(client_settings),
+                client_settings.credentials.identity.as_ref(),
+            )?,
             server_name: server_name.map_err(|_| ConnectError::Header("tls-server-name"))?,
-            proxy: prepared.proxy.cloned(),
+            proxy: client_settings.proxy.cloned(),
         })
     }
 
     /// The headers of every request, for the log; credentials are marked as sensitive.
-    pub(crate) fn headers(&self) -> &[(HeaderName, HeaderValue)] {
+    pub(crate) fn headers_of_every_request(&self) -> &[(HeaderName, HeaderValue)] {
         &self.config.headers
     }
 
-    /// A client that shares no connection with another.
+    /// A new HTTP client for the API server, which shares no connection with other clients.
     pub(crate) fn new_client(&self) -> Result<Client, ConnectError> {
         let mut tcp = HttpConnector::new();
         tcp.enforce_http(false);
@@ -85,10 +88,12 @@ impl ClientFactory {
                 None => socks,
             }));
         }
-        let login = proxy
-            .login
-            .as_ref()
-            .map(|login| header_value("the login of the proxy", login.basic_authorization().expose()));
+        let login = proxy.login.as_ref().map(|login| {
+            parse_header_value(
+                "the login of the proxy",
+                login.basic_authorization_header().expose(),
+            )
+        });
         let login = login.transpose()?;
         if proxy.is_tls() {
             let tunnel = Tunnel::new(address, self.wrap_in_tls(tcp));
@@ -124,7 +129,7 @@ impl ClientFactory {
         // The default buffer grows to 400 KB for each connection, although TLS delivers only 16 KB at a time.
         let service = hyper_util::client::legacy::Client::builder(TokioExecutor::new())
             .http1_max_buf_size(64 << 10)
-            .build(connector.map_response(KeepAlert::new));
+            .build(connector.map_response(TlsAlertPreservingStream::new));
         let headers = self.config.extra_headers_layer();
         let headers = headers.map_err(|_| ConnectError::Header("a header of the client"))?;
         Ok(ClientBuilder::new(service, "default")
@@ -135,59 +140,63 @@ impl ClientFactory {
     }
 }
 
-fn kube_config(prepared: &ClientSettings<'_>) -> Result<Config, ConnectError> {
+fn kube_client_config(client_settings: &ClientSettings<'_>) -> Result<Config, ConnectError> {
     // Every request contains the path already. hyper-util's tunnel assumes TLS for an address without a port, whatever
     // its scheme.
-    let uri = &prepared.address.uri;
+    let uri = &client_settings.address.uri;
     let origin = match uri.authority() {
-        Some(authority) if prepared.proxy.is_none() => {
+        Some(authority) if client_settings.proxy.is_none() => {
             format!("{}://{authority}", uri.scheme_str().unwrap_or("https"))
         }
-        _ => prepared.address.origin(),
+        _ => client_settings.address.origin(),
     };
     let origin = origin
         .parse()
         .map_err(|_| ConnectError::Header("the server's address"))?;
     let mut config = Config::new(origin);
-    config.disable_compression = prepared.settings.cluster.disable_compression;
-    config.headers = default_headers(prepared)?;
+    config.disable_compression = client_settings.settings.cluster.disable_compression;
+    config.headers = default_headers(client_settings)?;
     Ok(config)
 }
 
-/// How to verify the server, and a proxy that is reached over TLS.
-fn server_trust<'a>(prepared: &ClientSettings<'a>) -> Trust<'a> {
-    let uses_tls = prepared.address.is_tls() || prepared.proxy.is_some_and(Proxy::is_tls);
-    match prepared.authority {
+/// Which certificates to trust for the API server, and for a proxy that is reached over TLS.
+fn how_to_verify_server<'a>(client_settings: &ClientSettings<'a>) -> ServerTrust<'a> {
+    let uses_tls = client_settings.address.is_tls() || client_settings.proxy.is_some_and(Proxy::is_tls);
+    match client_settings.authority {
         // Without TLS the system's authorities are not needed and may be missing.
-        _ if prepared.settings.cluster.insecure_skip_tls_verify || !uses_tls => Trust::Everything,
-        Some(pem) => Trust::Certificates(pem),
-        None => Trust::System,
+        _ if client_settings.settings.cluster.insecure_skip_tls_verify || !uses_tls => {
+            ServerTrust::Everything
+        }
+        Some(pem) => ServerTrust::Certificates(pem),
+        None => ServerTrust::System,
     }
 }
 
-fn header_value(what: &'static str, text: &str) -> Result<HeaderValue, ConnectError> {
+fn parse_header_value(name_in_errors: &'static str, text: &str) -> Result<HeaderValue, ConnectError> {
     // kubectl sends UTF-8, and `from_str` takes only ASCII.
-    HeaderValue::from_bytes(text.as_bytes()).map_err(|_| ConnectError::Header(what))
+    HeaderValue::from_bytes(text.as_bytes()).map_err(|_| ConnectError::Header(name_in_errors))
 }
 
-fn default_headers(prepared: &ClientSettings<'_>) -> Result<Vec<(HeaderName, HeaderValue)>, ConnectError> {
+fn default_headers(
+    client_settings: &ClientSettings<'_>,
+) -> Result<Vec<(HeaderName, HeaderValue)>, ConnectError> {
     let (name, version) = (env!("CARGO_PKG_NAME"), env!("CARGO_PKG_VERSION"));
     let agent = format!(
         "{name}/{version} ({}/{})",
         std::env::consts::OS,
         std::env::consts::ARCH
     );
-    let mut headers = vec![(USER_AGENT, header_value("the user agent", &agent)?)];
-    if let Some(authorization) = &prepared.credentials.authorization {
-        let mut value = header_value("the token", authorization.expose())?;
+    let mut headers = vec![(USER_AGENT, parse_header_value("the user agent", &agent)?)];
+    if let Some(authorization) = &client_settings.credentials.authorization {
+        let mut value = parse_header_value("the token", authorization.expose())?;
         value.set_sensitive(true);
         headers.push((AUTHORIZATION, value));
     }
-    let user = &prepared.settings.user;
+    let user = &client_settings.settings.user;
     let impersonate = |name: &'static str, text: &str| {
         Ok::<_, ConnectError>((
             HeaderName::from_static(name),
-            header_value("the name to act as", text)?,
+            parse_header_value("the name to act as", text)?,
         ))
     };
     if let Some(name) = &user.impersonate {
@@ -200,17 +209,20 @@ fn default_headers(prepared: &ClientSettings<'_>) -> Result<Vec<(HeaderName, Hea
         headers.push(impersonate("impersonate-group", group)?);
     }
     for (key, values) in &user.impersonate_extra {
-        let name = HeaderName::try_from(format!("impersonate-extra-{}", escape_extra_key(key)))
+        let name = HeaderName::try_from(format!("impersonate-extra-{}", escape_impersonate_extra_key(key)))
             .map_err(|_| ConnectError::Header("a key of --as-user-extra"))?;
         for text in values {
-            headers.push((name.clone(), header_value("a value of --as-user-extra", text)?));
+            headers.push((
+                name.clone(),
+                parse_header_value("a value of --as-user-extra", text)?,
+            ));
         }
     }
     Ok(headers)
 }
 
-/// The key of an extra attribute in a header, escaped as in a URL, as client-go does.
-fn escape_extra_key(key: &str) -> String {
+/// Escapes a key of `--as-user-extra` for the name of an `Impersonate-Extra-` header, as client-go does.
+fn escape_impersonate_extra_key(key: &str) -> String {
     const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
         .remove(b'!')
         .remove(b'#')
@@ -235,7 +247,10 @@ mod tests {
 
     #[test]
     fn keys_are_escaped_as_in_client_go() {
-        assert_eq!(escape_extra_key("Example.com/Scope"), "example.com%2Fscope");
-        assert_eq!(escape_extra_key("a%2f ü"), "a%252f%20%C3%BC");
+        assert_eq!(
+            escape_impersonate_extra_key("Example.com/Scope"),
+            "example.com%2Fscope"
+        );
+        assert_eq!(escape_impersonate_extra_key("a%2f ü"), "a%252f%20%C3%BC");
     }
 }

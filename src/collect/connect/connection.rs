@@ -1,4 +1,4 @@
-//! A connection to a cluster: everything that is prepared before the first request. [`Contexts`] makes the
+//! A connection to a cluster: everything that is prepared before the first request. [`KubeconfigContexts`] makes the
 //! connections to many clusters of one kubeconfig.
 
 use std::path::Path;
@@ -9,41 +9,42 @@ use kube::Client;
 use rustls::pki_types::UnixTime;
 use tokio::runtime::Runtime;
 
-use super::address::{Address, Login};
+use super::address::{ServerAddress, UserAndPassword};
 use super::client::{ClientFactory, ClientSettings};
 use super::console::Console;
 use super::credentials::{self, Credentials};
-use super::endpoint::Endpoint;
+use super::endpoint::ApiServerEndpoint;
 use super::error::ConnectError;
-use super::exec::{ClusterInfo, PluginRuns};
-use super::hidden::{self, HiddenCluster};
-use super::options::{ConnectOptions, ReadLimits, Shared};
-use super::settings::Settings;
+use super::exec::{ClusterInfo, ExecPluginRunner};
+use super::hidden::{self, ClusterHiddenByMerge};
+use super::options::{ConnectOptions, ReadLimits, SharedRunState};
+use super::settings::ConnectionSettings;
 use super::{in_cluster, proxy, tls};
-use crate::collect::cap::Cap;
+use crate::collect::cap::ObjectCountCap;
 use crate::collect::kubeconfig::{Kubeconfig, UserEntry};
-use crate::collect::masking::Masker;
+use crate::collect::masking::SecretMasker;
 use crate::run_flags::RunFlags;
 
-/// A prepared client and its runtime.
+/// An HTTP client for one cluster, with its credentials loaded, and the async runtime that drives its requests.
 pub struct Connection {
     pub(crate) runtime: Runtime,
-    /// The client that the reads share, and the factory for more clients.
+    /// The HTTP client that all requests to this cluster share. `clients` builds further ones with connections of their
+    /// own.
     pub(crate) client: Client,
     pub(crate) clients: ClientFactory,
     pub(crate) console: Arc<Console>,
     pub(crate) limits: ReadLimits,
-    /// The part of `--cluster-timeout` that is already used. The time of a prompt does not count.
+    /// The part of `--cluster-timeout` that connecting has used. Zero if a credential plugin could prompt the user.
     pub(crate) time_spent: Duration,
-    pub(crate) address: Address,
+    pub(crate) address: ServerAddress,
     pub(crate) context: Option<String>,
     /// The name of the connection's cluster in the kubeconfig.
     pub(crate) cluster_entry: Option<String>,
     /// The value of `--cluster` or `--server`, if it selects another cluster than the context does.
     pub(crate) elsewhere: Option<String>,
-    /// The connection flags, for the commands in a report.
+    /// The connection flags of this run, to be repeated in the commands that a report suggests.
     pub(crate) flags: RunFlags,
-    /// When the credential of a plugin expires.
+    /// When the credential expires, if an exec plugin gave it with an expiry time.
     pub(crate) expires: Option<jiff::Timestamp>,
 }
 
@@ -58,19 +59,19 @@ impl Connection {
         options: &ConnectOptions,
         console: impl Into<Arc<Console>>,
     ) -> Result<Self, ConnectError> {
-        Self::open_at_same_endpoint(options, console.into(), &mut None)
+        Self::open_unless_endpoint_changed(options, console.into(), &mut None)
     }
 
     /// Like [`open_with`](Self::open_with), for a run that connects repeatedly. The first call stores its endpoint in
     /// `first_endpoint`, and a later call fails if the kubeconfig leads to another one.
-    pub(crate) fn open_at_same_endpoint(
+    pub(crate) fn open_unless_endpoint_changed(
         options: &ConnectOptions,
         console: Arc<Console>,
-        first_endpoint: &mut Option<Endpoint>,
+        first_endpoint: &mut Option<ApiServerEndpoint>,
     ) -> Result<Self, ConnectError> {
         let begun = Instant::now();
         let options = options.clone().without_empty_flags();
-        let limits = ReadLimits::new(options.request_timeout.as_deref(), &options.shared)?;
+        let limits = ReadLimits::from_flags(options.request_timeout.as_deref(), &options.shared)?;
         let settings = load_settings(&options, &console)?;
         let address = server_address(&settings, &options)?;
         let cluster = &settings.cluster;
@@ -82,27 +83,27 @@ impl Connection {
             &proxy.as_ref().and_then(|proxy| proxy.login.clone()),
         ]
         .map(Clone::clone);
-        console.add_secrets(logins.iter().flatten().flat_map(Login::secrets));
+        console.add_secrets_to_mask(logins.iter().flatten().flat_map(UserAndPassword::secrets_to_mask));
         let authority = tls::load_file_or_base64(
             "the certificate authority",
             cluster.certificate_authority.as_deref(),
             cluster.certificate_authority_data.as_deref(),
         )?;
-        let endpoint = Endpoint {
+        let endpoint = ApiServerEndpoint {
             address: address.clone(),
             authority: authority.as_deref().map(tls::decode_bundle),
         };
         first_endpoint
             .get_or_insert_with(|| endpoint.clone())
-            .check_same_cluster(&endpoint)?;
+            .ensure_same_cluster_as(&endpoint)?;
         let runtime = tokio::runtime::Builder::new_current_thread()
             .enable_all()
             .build()
             .map_err(ConnectError::Runtime)?;
-        let info = || ClusterInfo::new(cluster, authority.as_deref());
+        let info = || ClusterInfo::for_exec_plugin(cluster, authority.as_deref());
         let gathered = credentials_to_send(&settings, &address, &options, &console, info);
         let credentials = runtime.block_on(run_until_ctrl_c(gathered))?;
-        console.add_secrets(credentials.secrets.iter().cloned());
+        console.add_secrets_to_mask(credentials.secrets.iter().cloned());
         let clients = ClientFactory::new(&ClientSettings {
             settings: &settings,
             address: &address,
@@ -126,7 +127,7 @@ impl Connection {
             context: settings.context,
             cluster_entry: settings.cluster_name,
             elsewhere: settings.elsewhere,
-            flags: options.run_flags(),
+            flags: options.flags_to_reach_same_cluster(),
             expires: credentials.expires,
         })
     }
@@ -141,15 +142,16 @@ impl Connection {
     }
 
     /// A masker for the credentials of this connection, which no report may show.
-    pub(crate) fn masker(&self) -> Masker {
-        self.console.masker()
+    pub(crate) fn credential_masker(&self) -> SecretMasker {
+        self.console.credential_masker()
     }
 }
 
 #[cfg(feature = "server")]
 impl ConnectOptions {
-    /// Selects the cluster as a connection would. No plugin runs, and nothing is printed.
-    pub(crate) fn check_cluster_selection(&self) -> Result<(), ConnectError> {
+    /// Checks that the kubeconfig and the flags select a cluster, without connecting. No credential plugin runs, and
+    /// nothing is printed.
+    pub(crate) fn check_that_a_cluster_is_selected(&self) -> Result<(), ConnectError> {
         load_settings(
             &self.clone().without_empty_flags(),
             &Console::to(0, Box::new(std::io::sink())),
@@ -158,12 +160,14 @@ impl ConnectOptions {
     }
 }
 
-fn load_settings(options: &ConnectOptions, console: &Console) -> Result<Settings, ConnectError> {
+fn load_settings(options: &ConnectOptions, console: &Console) -> Result<ConnectionSettings, ConnectError> {
     let mut kubeconfig = match &options.shared.kubeconfig {
         Some(read) => Arc::clone(read),
-        None => Arc::new(Kubeconfig::of_this_run(options.kubeconfig.as_deref())?),
+        None => Arc::new(Kubeconfig::read_from_flag_or_environment(
+            options.kubeconfig.as_deref(),
+        )?),
     };
-    let of_pod = || in_cluster::settings(options, |name| std::env::var(name).ok());
+    let of_pod = || in_cluster::settings_if_running_in_pod(options, |name| std::env::var(name).ok());
     if let Some(kept) = &options.shared.kept_context
         && (kept.get().is_some() || kubeconfig.current_context.is_some() || of_pod().is_some())
     {
@@ -179,13 +183,13 @@ fn load_settings(options: &ConnectOptions, console: &Console) -> Result<Settings
             .iter()
             .map(|path| path.display().to_string())
             .collect();
-        console.warn(&format!("no file of KUBECONFIG exists: {}", names.join(", ")));
+        console.warn_once(&format!("no file of KUBECONFIG exists: {}", names.join(", ")));
     }
-    if let Some(settings) = Settings::choose(&kubeconfig, options)? {
+    if let Some(settings) = ConnectionSettings::from_kubeconfig_and_flags(&kubeconfig, options)? {
         for hidden in (settings.cluster_name.iter())
-            .flat_map(|name| HiddenCluster::all_with_cluster_name(&kubeconfig, name))
+            .flat_map(|name| ClusterHiddenByMerge::all_hidden_by_same_cluster_name(&kubeconfig, name))
         {
-            console.warn(&format!(
+            console.warn_once(&format!(
                 "{hidden}. To check the hidden one, give its file with --kubeconfig"
             ));
         }
@@ -194,30 +198,33 @@ fn load_settings(options: &ConnectOptions, console: &Console) -> Result<Settings
     match of_pod() {
         Some(settings) => {
             if !kubeconfig.all_missing {
-                console.warn("the kubeconfig selects no cluster, so this pod's own cluster is checked; choose another with --context");
+                console.warn_once("the kubeconfig selects no cluster, so this pod's own cluster is checked; choose another with --context");
             }
             Ok(settings?)
         }
-        None => Err(Settings::no_server_error(&kubeconfig, options).into()),
+        None => Err(ConnectionSettings::no_server_error(&kubeconfig, options).into()),
     }
 }
 
-fn server_address(settings: &Settings, options: &ConnectOptions) -> Result<Address, ConnectError> {
+fn server_address(
+    settings: &ConnectionSettings,
+    options: &ConnectOptions,
+) -> Result<ServerAddress, ConnectError> {
     let origin = match (&options.server, &settings.cluster_name) {
         (None, Some(name)) => format!("the server address of cluster \"{}\"", name.escape_debug()),
         (None, None) => "the server address of this pod".to_owned(),
         (Some(_), _) => "--server".to_owned(),
     };
     let server = settings.cluster.server.as_deref().unwrap_or_default();
-    Ok(Address::parse(server, &origin)?)
+    Ok(ServerAddress::parse(server, &origin)?)
 }
 
 async fn credentials_to_send(
-    settings: &Settings,
-    address: &Address,
+    settings: &ConnectionSettings,
+    address: &ServerAddress,
     options: &ConnectOptions,
     console: &Console,
-    info: impl FnOnce() -> ClusterInfo,
+    cluster_info_for_plugin: impl FnOnce() -> ClusterInfo,
 ) -> Result<Credentials, ConnectError> {
     let (user, login) = (&settings.user, address.login.as_ref());
     if !address.is_tls() {
@@ -229,25 +236,25 @@ async fn credentials_to_send(
             ..UserEntry::default()
         };
         if *user != acting || login.is_some() {
-            console.warn("credentials are not sent over plain http");
+            console.warn_once("credentials are not sent over plain http");
         }
         return Ok(Credentials::default());
     }
     let name = settings.user_name.as_deref().unwrap_or_default();
-    let found = credentials::collect_for_user(
+    let found = credentials::load_credentials_of_user(
         user,
         name,
         login,
         options.stdin_taken,
         &options.shared.plugins,
-        info,
+        cluster_info_for_plugin,
     )
     .await?;
     if let Some(identity) = &found.identity
         && let Err(error) = identity.certificate.check_validity_period(UnixTime::now())
     {
         // API servers answer an expired certificate with 401 and give no reason.
-        console.warn(&format!(
+        console.warn_once(&format!(
             "the client certificate {error}: renew it or log in again (kubeadm: \"kubeadm certs renew admin.conf\")"
         ));
     }
@@ -270,21 +277,24 @@ pub(crate) async fn run_until_ctrl_c<T>(
 }
 
 #[derive(Debug)]
-pub(crate) struct Contexts {
+pub(crate) struct KubeconfigContexts {
     kubeconfig: Arc<Kubeconfig>,
-    shared: Shared,
+    shared: SharedRunState,
 }
 
-impl Contexts {
+impl KubeconfigContexts {
     /// Reads the kubeconfig; no cluster is contacted.
-    pub(crate) fn read(kubeconfig: Option<&Path>, cluster_timeout: Duration) -> Result<Self, ConnectError> {
-        let kubeconfig = Arc::new(Kubeconfig::of_this_run(kubeconfig)?);
-        let shared = Shared {
-            cap: Cap::default(),
+    pub(crate) fn read_from_kubeconfig(
+        kubeconfig: Option<&Path>,
+        timeout_per_cluster: Duration,
+    ) -> Result<Self, ConnectError> {
+        let kubeconfig = Arc::new(Kubeconfig::read_from_flag_or_environment(kubeconfig)?);
+        let shared = SharedRunState {
+            cap: ObjectCountCap::default(),
             kubeconfig: Some(Arc::clone(&kubeconfig)),
             kept_context: None,
-            plugins: PluginRuns::with_timeout(cluster_timeout),
-            cluster_timeout: Some(cluster_timeout),
+            plugins: ExecPluginRunner::with_timeout(timeout_per_cluster),
+            cluster_timeout: Some(timeout_per_cluster),
         };
         Ok(Self { kubeconfig, shared })
     }
@@ -295,49 +305,57 @@ impl Contexts {
 
     /// A key that is equal only for contexts of the same cluster. It includes the content of the user entry, because a
     /// proxy may choose the cluster by the credential. `None` if the context names no server.
-    pub(crate) fn cluster_key(&self, context: &str) -> Option<impl Ord + use<>> {
+    pub(crate) fn cluster_identity_key(&self, context: &str) -> Option<impl Ord + use<>> {
         let context = self.kubeconfig.contexts.get(context)?;
         let cluster = self.kubeconfig.clusters.get(context.cluster.as_ref()?)?;
-        let address = Address::parse(cluster.server.as_deref()?, "the server").ok()?;
+        let address = ServerAddress::parse(cluster.server.as_deref()?, "the server").ok()?;
         Some((
             address.uri.to_string(),
-            hidden::embedded_authority(cluster),
+            hidden::embedded_ca_bundle(cluster),
             cluster.certificate_authority.clone(),
             cluster.tls_server_name.clone(),
             cluster.proxy_url.clone(),
-            cluster.exec_extension().map(ToString::to_string),
+            cluster.extension_for_exec_plugin().map(ToString::to_string),
             (context.user.as_ref()).map(|name| self.kubeconfig.users.get(name).cloned()),
         ))
     }
 
-    /// A cluster of a later kubeconfig file that has a context of this name, and that a run on the `checked` contexts
-    /// would miss because an earlier file hides it.
-    pub(crate) fn hidden_cluster_of(
+    /// A cluster that a later kubeconfig file defines for this context name, and that a run on `checked_contexts` would
+    /// miss because an earlier file has entries of the same names.
+    pub(crate) fn cluster_hidden_by_kubeconfig_merge(
         &self,
-        typed: &ConnectOptions,
+        typed_flags: &ConnectOptions,
         context: &str,
-        checked: &[&str],
-    ) -> Option<HiddenCluster> {
-        let typed = typed.clone().without_empty_flags();
-        HiddenCluster::intended_by_context(&self.kubeconfig, context, &typed)
-            .or_else(|| HiddenCluster::find_under_same_context_and_cluster_name(&self.kubeconfig, context))
-            .or_else(|| HiddenCluster::find_under_same_context_name(&self.kubeconfig, context, checked))
+        checked_contexts: &[&str],
+    ) -> Option<ClusterHiddenByMerge> {
+        let typed = typed_flags.clone().without_empty_flags();
+        ClusterHiddenByMerge::find_in_file_that_defines_context(&self.kubeconfig, context, &typed)
             .or_else(|| {
-                HiddenCluster::find_at_same_server_with_other_credentials(
+                ClusterHiddenByMerge::find_under_same_context_and_cluster_name(&self.kubeconfig, context)
+            })
+            .or_else(|| {
+                ClusterHiddenByMerge::find_under_same_context_name(
                     &self.kubeconfig,
                     context,
-                    checked,
+                    checked_contexts,
+                )
+            })
+            .or_else(|| {
+                ClusterHiddenByMerge::find_at_same_server_with_other_credentials(
+                    &self.kubeconfig,
+                    context,
+                    checked_contexts,
                     &typed,
                 )
             })
     }
 
     /// The connection flags for one context, with the state that all clusters of the run share.
-    pub(crate) fn options_for_context(&self, typed: &ConnectOptions, context: &str) -> ConnectOptions {
+    pub(crate) fn options_for_context(&self, typed_flags: &ConnectOptions, context: &str) -> ConnectOptions {
         ConnectOptions {
             context: Some(context.to_owned()),
             shared: self.shared.clone(),
-            ..typed.clone()
+            ..typed_flags.clone()
         }
     }
 }

@@ -4,9 +4,9 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use super::address::Login;
-use super::exec::{ClusterInfo, ExecError, Plugin, PluginRuns};
-use super::tls::{self, Identity, TlsError};
+use super::address::UserAndPassword;
+use super::exec::{ClusterInfo, ExecError, ExecPlugin, ExecPluginRunner};
+use super::tls::{self, ClientIdentity, TlsError};
 use crate::collect::kubeconfig::{AuthProvider, UserEntry};
 use crate::collect::masking::SecretString;
 use crate::collect::small_file;
@@ -54,29 +54,29 @@ impl CredentialError {
 #[derive(Debug, Default)]
 pub(crate) struct Credentials {
     pub(crate) authorization: Option<SecretString>,
-    pub(crate) identity: Option<Identity>,
+    pub(crate) identity: Option<ClientIdentity>,
     /// The tokens, keys and passwords that must be masked in messages.
     pub(crate) secrets: Vec<SecretString>,
-    /// Whether a plugin could prompt the user for these credentials.
+    /// Whether these credentials come from an exec plugin that was allowed to prompt on the terminal.
     pub(crate) is_prompted: bool,
     /// When the credentials expire, if an exec plugin gave them with an expiry time.
     pub(crate) expires: Option<jiff::Timestamp>,
 }
 
 impl Credentials {
-    fn set_basic_auth(&mut self, login: &Login) {
-        self.authorization = Some(login.basic_authorization());
-        self.secrets.extend(login.secrets());
+    fn set_basic_auth(&mut self, login: &UserAndPassword) {
+        self.authorization = Some(login.basic_authorization_header());
+        self.secrets.extend(login.secrets_to_mask());
     }
 
     fn set_bearer_token(
         &mut self,
         token: SecretString,
-        owner_in_errors: &str,
+        source_name_in_errors: &str,
     ) -> Result<(), CredentialError> {
         let sendable = |byte: u8| byte == b'\t' || (byte >= 0x20 && byte != 0x7f);
         if !token.expose().bytes().all(sendable) {
-            return Err(CredentialError::BadToken(owner_in_errors.to_owned()));
+            return Err(CredentialError::BadToken(source_name_in_errors.to_owned()));
         }
         self.authorization = Some(SecretString::new(format!("Bearer {}", token.expose())));
         self.secrets.push(token);
@@ -84,37 +84,39 @@ impl Credentials {
     }
 }
 
-/// Collects the credentials of a user for a server that is reached over TLS.
-pub(crate) async fn collect_for_user(
+/// Loads the credentials of a kubeconfig user for a server that is reached over TLS, and runs its exec plugin if needed.
+pub(crate) async fn load_credentials_of_user(
     user: &UserEntry,
     user_name: &str,
-    login: Option<&Login>,
-    stdin_taken: bool,
-    plugins: &PluginRuns,
-    cluster: impl FnOnce() -> ClusterInfo,
+    login_in_server_url: Option<&UserAndPassword>,
+    is_stdin_used_for_data: bool,
+    plugins: &ExecPluginRunner,
+    cluster_info_for_plugin: impl FnOnce() -> ClusterInfo,
 ) -> Result<Credentials, CredentialError> {
     let mut found = Credentials::default();
-    add_static_credentials(user, user_name, &mut found)?;
+    add_static_credentials_of_user(user, user_name, &mut found)?;
     // A login in the address replaces all other credentials in the `Authorization` header, and no plugin is run.
-    if let Some(login) = login {
+    if let Some(login) = login_in_server_url {
         found.set_basic_auth(login);
     }
     if found.authorization.is_some() {
         return Ok(found);
     }
     if let Some(provider) = &user.auth_provider {
-        let token = provider_token(provider, user_name)?;
+        let token = oidc_token_of_auth_provider(provider, user_name)?;
         found.set_bearer_token(token, "the auth-provider")?;
         return Ok(found);
     }
     // With a certificate in the kubeconfig, no plugin is run.
     if let Some(exec) = user.exec.as_ref().filter(|_| found.identity.is_none()) {
-        let plugin = Plugin::new(exec, user_name, stdin_taken)?;
+        let plugin = ExecPlugin::validate_kubeconfig_entry(exec, user_name, is_stdin_used_for_data)?;
         found.is_prompted = plugin.interactive;
-        let given = plugins.cached_or_run(&plugin, cluster()).await?;
+        let given = plugins
+            .cached_credential_or_run_plugin(&plugin, cluster_info_for_plugin())
+            .await?;
         found.expires = given.expires;
         if let Some((certificate, key)) = given.identity {
-            found.identity = Some(Identity::new(certificate.as_bytes(), &key)?);
+            found.identity = Some(ClientIdentity::new(certificate.as_bytes(), &key)?);
             found.secrets.push(key);
         }
         if let Some(token) = given.token {
@@ -123,23 +125,23 @@ pub(crate) async fn collect_for_user(
         let secret = exec
             .env
             .iter()
-            .filter(|variable| is_secret_variable(&variable.name));
+            .filter(|variable| is_secret_env_variable(&variable.name));
         found.secrets.extend(secret.map(|it| it.value.clone()));
     }
     Ok(found)
 }
 
-/// Whether a plugin's variable holds a credential. Other variables, such as `AWS_PROFILE`, often hold a part of the
-/// cluster's name, which must not be masked in commands.
-fn is_secret_variable(variable: &str) -> bool {
-    let name = variable.to_ascii_uppercase();
+/// Whether the name of an exec plugin's environment variable shows that it holds a credential. Other variables, such as
+/// `AWS_PROFILE`, often hold a part of the cluster's name, which must not be masked in the commands of a report.
+fn is_secret_env_variable(variable_name: &str) -> bool {
+    let name = variable_name.to_ascii_uppercase();
     (["SECRET", "TOKEN", "PASSWORD", "KEY"].iter()).any(|end| name.ends_with(end))
 }
 
-fn add_static_credentials(
+fn add_static_credentials_of_user(
     user: &UserEntry,
     user_name: &str,
-    found: &mut Credentials,
+    credentials: &mut Credentials,
 ) -> Result<(), CredentialError> {
     if let Some(certificate) = tls::load_file_or_base64(
         "the client certificate",
@@ -153,31 +155,36 @@ fn add_static_credentials(
         )?
         .ok_or(TlsError::NoKey)?;
         let key = SecretString::new(String::from_utf8(key).map_err(|_| TlsError::NoKey)?);
-        found.identity = Some(Identity::new(&certificate, &key)?);
-        found.secrets.push(key);
-        found.secrets.extend(user.client_key_data.clone());
+        credentials.identity = Some(ClientIdentity::new(&certificate, &key)?);
+        credentials.secrets.push(key);
+        credentials.secrets.extend(user.client_key_data.clone());
     }
     // A readable token file is preferred to a token in the kubeconfig, because something keeps the file up to date.
     match (&user.token_file, &user.token) {
-        (Some(path), token) => match (read_token(Path::new(path)), token) {
-            (Ok(token), _) => found.set_bearer_token(token, &format!("the file {path}"))?,
+        (Some(path), token) => match (read_token_file(Path::new(path)), token) {
+            (Ok(token), _) => credentials.set_bearer_token(token, &format!("the file {path}"))?,
             (Err(_), Some(token)) => {
-                found.set_bearer_token(token.clone(), &format!("user \"{user_name}\""))?;
+                credentials.set_bearer_token(token.clone(), &format!("user \"{user_name}\""))?;
             }
             (Err(error), None) => return Err(error),
         },
-        (None, Some(token)) => found.set_bearer_token(token.clone(), &format!("user \"{user_name}\""))?,
+        (None, Some(token)) => {
+            credentials.set_bearer_token(token.clone(), &format!("user \"{user_name}\""))?;
+        }
         (None, None) => {}
     }
-    if found.authorization.is_none() && (user.username.is_some() || user.password.is_some()) {
+    if credentials.authorization.is_none() && (user.username.is_some() || user.password.is_some()) {
         let name = user.username.as_deref().unwrap_or_default();
-        found.set_basic_auth(&Login::new(name, user.password.clone().unwrap_or_default()));
+        credentials.set_basic_auth(&UserAndPassword::new(
+            name,
+            user.password.clone().unwrap_or_default(),
+        ));
     }
     Ok(())
 }
 
 /// Reads a token without the line break at its end.
-pub(crate) fn read_token(path: &Path) -> Result<SecretString, CredentialError> {
+pub(crate) fn read_token_file(path: &Path) -> Result<SecretString, CredentialError> {
     let text = small_file::read_text(path).map_err(|source| CredentialError::TokenFile {
         path: path.to_owned(),
         source,
@@ -190,10 +197,13 @@ pub(crate) fn read_token(path: &Path) -> Result<SecretString, CredentialError> {
 }
 
 /// The token of an auth provider. kubectl supports only OIDC now; the token is not refreshed here.
-fn provider_token(provider: &AuthProvider, user: &str) -> Result<SecretString, CredentialError> {
+fn oidc_token_of_auth_provider(
+    provider: &AuthProvider,
+    user_name: &str,
+) -> Result<SecretString, CredentialError> {
     if provider.name != "oidc" {
         return Err(CredentialError::RemovedProvider {
-            user: user.to_owned(),
+            user: user_name.to_owned(),
             name: provider.name.clone(),
         });
     }
@@ -205,7 +215,7 @@ fn provider_token(provider: &AuthProvider, user: &str) -> Result<SecretString, C
         .filter(|token| !token.expose().is_empty());
     token
         .cloned()
-        .ok_or_else(|| CredentialError::OidcMissing(user.to_owned()))
+        .ok_or_else(|| CredentialError::OidcMissing(user_name.to_owned()))
 }
 
 #[cfg(test)]

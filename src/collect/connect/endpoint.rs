@@ -3,21 +3,21 @@
 
 use std::net::IpAddr;
 
-use super::address::Address;
+use super::address::ServerAddress;
 use super::settings::SettingsError;
-use super::tls::Bundle;
+use super::tls::CaBundle;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Endpoint {
-    pub(super) address: Address,
-    /// The certificate authority of the kubeconfig.
-    pub(super) authority: Option<Bundle>,
+pub(crate) struct ApiServerEndpoint {
+    pub(super) address: ServerAddress,
+    /// The CA certificates that the kubeconfig gives for this API server, if any.
+    pub(super) authority: Option<CaBundle>,
 }
 
-impl Endpoint {
-    /// Fails if `later` has another address. A local tunnel may be reopened on another port, so a change of the port
-    /// alone is accepted on loopback if the certificate authority is the same.
-    pub(super) fn check_same_cluster(&self, later: &Self) -> Result<(), SettingsError> {
+impl ApiServerEndpoint {
+    /// Fails if `later`, the API server of a later connection, has another address. A local tunnel may be reopened on
+    /// another port, so a change of the port alone is accepted on loopback if the certificate authority is the same.
+    pub(super) fn ensure_same_cluster_as(&self, later: &Self) -> Result<(), SettingsError> {
         let host = self.address.host();
         let is_loopback =
             host.eq_ignore_ascii_case("localhost") || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback());
@@ -26,7 +26,7 @@ impl Endpoint {
             && self.address.uri.path() == later.address.uri.path()
             && self.authority.is_some()
             && self.authority == later.authority;
-        let (first, now) = (self.address.normalized(), later.address.normalized());
+        let (first, now) = (self.address.normalized_url(), later.address.normalized_url());
         if first == now || is_same_tunnel {
             return Ok(());
         }
@@ -40,9 +40,9 @@ mod tests {
 
     #[test]
     fn only_a_tunnel_may_change_its_port() {
-        let endpoint = |(server, authority): (&str, Option<&str>)| Endpoint {
-            address: Address::parse(&format!("https://{server}"), "").unwrap(),
-            authority: authority.map(|it| Bundle::from([it.into()])),
+        let endpoint = |(server, authority): (&str, Option<&str>)| ApiServerEndpoint {
+            address: ServerAddress::parse(&format!("https://{server}"), "").unwrap(),
+            authority: authority.map(|it| CaBundle::from([it.into()])),
         };
         let (one, other) = (Some("one"), Some("other"));
         for (first, later, is_same) in [
@@ -58,7 +58,7 @@ mod tests {
             (("127.0.0.1:1", one), ("k.example:1", one), false),
         ] {
             assert_eq!(
-                endpoint(first).check_same_cluster(&endpoint(later)).is_ok(),
+                endpoint(first).ensure_same_cluster_as(&endpoint(later)).is_ok(),
                 is_same,
                 "{first:?} {later:?}"
             );

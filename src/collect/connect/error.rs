@@ -29,12 +29,12 @@ pub enum ConnectError {
     Credentials(#[from] CredentialError),
     #[error(transparent)]
     Tls(#[from] TlsError),
-    /// A name or a header that a request cannot contain.
+    /// The named setting, such as the token, has a character that cannot be sent in a request.
     #[error("{0} holds a character that cannot be sent in a request")]
     Header(&'static str),
     #[error("the requests could not be started")]
     Runtime(#[source] io::Error),
-    /// Every read of the cluster failed.
+    /// Every request to the API server failed.
     #[error("the cluster at {server} could not be read")]
     Unreachable { server: String, source: RequestError },
     /// The server rejects the credentials.
@@ -67,20 +67,21 @@ impl ConnectError {
     }
 
     pub fn hint(&self) -> Option<String> {
-        self.hint_with(&ConnectOptions::default())
+        self.hint_with_connection_flags(&ConnectOptions::default())
     }
 
-    /// The hint for this error, with the flags of `options` in its command, so that it reaches the same cluster.
-    pub(crate) fn hint_with(&self, options: &ConnectOptions) -> Option<String> {
+    /// The advice that is shown with this error. Its kubectl command gets the connection flags of `options`, so that it
+    /// reaches the same cluster.
+    pub(crate) fn hint_with_connection_flags(&self, options: &ConnectOptions) -> Option<String> {
         // `--minify` shows the entries of the context, also if these flags have replaced them.
         let is_replaced = options.cluster.is_some() || options.server.is_some() || options.user.is_some();
-        let hint = (self.hint_template()?)
+        let hint = (self.hint_with_flag_placeholders()?)
             .replace("{minify}", if is_replaced { "" } else { " --minify" })
             .replace("{config}", &options.flags_for_kubectl_config_hint());
-        Some(hint.replace("{flags}", &options.kubectl_flags()))
+        Some(hint.replace("{flags}", &options.flags_for_kubectl_hint()))
     }
 
-    fn hint_template(&self) -> Option<String> {
+    fn hint_with_flag_placeholders(&self) -> Option<String> {
         match self {
             Self::Settings(error) => error.hint(),
             Self::Credentials(error) => Some(error.hint()),
@@ -101,9 +102,9 @@ impl ConnectError {
         }
     }
 
-    pub(crate) fn from_failed_read(server: &str, source: RequestError) -> Self {
+    pub(crate) fn unauthorized_or_unreachable(server: &str, source: RequestError) -> Self {
         let server = server.to_owned();
-        let unauthorized = source.code() == Some(401)
+        let unauthorized = source.http_status_code() == Some(401)
             || matches!(
                 source,
                 RequestError::NoConnection(TransportError::Tls(HandshakeError::ClientRefused(_)))

@@ -2,7 +2,7 @@
 //! its standard error; its output is read and never printed. kube 5.3 would run a plugin three times for each client
 //! and quote its output in errors, so it gets the finished credentials instead.
 //!
-//! [`Plugin`] runs a plugin, [`ClusterInfo`] is its input, and [`PluginRuns`] shares its result between clusters.
+//! [`ExecPlugin`] runs a plugin, [`ClusterInfo`] is its input, and [`ExecPluginRunner`] shares its result between clusters.
 
 use std::collections::BTreeMap;
 use std::io::{self, IsTerminal};
@@ -18,8 +18,8 @@ use tokio::io::AsyncReadExt;
 use tokio::process::{Child, Command};
 use tokio::sync::Mutex;
 
-use super::kuberc::{self, Forbidden};
-use super::logins::RunningLogin;
+use super::kuberc::{self, ForbiddenByKuberc};
+use super::logins::RunningPluginGuard;
 use crate::collect::kubeconfig::{ClusterEntry, Exec};
 use crate::collect::masking::SecretString;
 use crate::collect::program::{self, LookupError};
@@ -32,7 +32,7 @@ const LARGEST_OUTPUT: u64 = 4 << 20;
 
 /// An exec credential plugin whose entry in the kubeconfig has been validated.
 #[derive(Clone, Debug)]
-pub(crate) struct Plugin<'a> {
+pub(crate) struct ExecPlugin<'a> {
     exec: &'a Exec,
     command: String,
     version: &'static str,
@@ -41,20 +41,29 @@ pub(crate) struct Plugin<'a> {
     is_silent: bool,
 }
 
-impl<'a> Plugin<'a> {
-    /// Validates the `exec` entry of a kubeconfig user. `stdin_taken` means that standard input is used for something
-    /// else.
-    pub(crate) fn new(exec: &'a Exec, user: &str, stdin_taken: bool) -> Result<Self, ExecError> {
-        Self::validate(exec, user, stdin_taken, io::stdin().is_terminal())
+impl<'a> ExecPlugin<'a> {
+    /// Validates the `exec` entry of a kubeconfig user. With `is_stdin_used_for_data`, the plugin may not read standard
+    /// input.
+    pub(crate) fn validate_kubeconfig_entry(
+        exec: &'a Exec,
+        user_name: &str,
+        is_stdin_used_for_data: bool,
+    ) -> Result<Self, ExecError> {
+        Self::validate_and_choose_interactivity(
+            exec,
+            user_name,
+            is_stdin_used_for_data,
+            io::stdin().is_terminal(),
+        )
     }
 
-    fn validate(
+    fn validate_and_choose_interactivity(
         exec: &'a Exec,
-        user: &str,
-        stdin_taken: bool,
-        has_terminal: bool,
+        user_name: &str,
+        is_stdin_used_for_data: bool,
+        is_stdin_a_terminal: bool,
     ) -> Result<Self, ExecError> {
-        let user = || user.escape_debug().to_string();
+        let user = || user_name.escape_debug().to_string();
         let incomplete = |what: &str| ExecError::Incomplete {
             user: user(),
             what: what.to_owned(),
@@ -78,10 +87,10 @@ impl<'a> Plugin<'a> {
         let mode = exec.interactive_mode.as_deref();
         let interactive = match mode.unwrap_or(if version == V1 { "" } else { "IfAvailable" }) {
             "Never" => false,
-            "IfAvailable" => has_terminal && !stdin_taken,
-            "Always" if has_terminal && !stdin_taken => true,
+            "IfAvailable" => is_stdin_a_terminal && !is_stdin_used_for_data,
+            "Always" if is_stdin_a_terminal && !is_stdin_used_for_data => true,
             "Always" => {
-                let why = if has_terminal {
+                let why = if is_stdin_a_terminal {
                     "is read for a flag"
                 } else {
                     "is not a terminal"
@@ -115,7 +124,7 @@ impl<'a> Plugin<'a> {
     }
 
     /// The command, arguments, environment and input of the plugin. Plugins with an equal key are run only once.
-    fn cache_key(&self, cluster: &ClusterInfo) -> Vec<String> {
+    fn credential_cache_key(&self, cluster: &ClusterInfo) -> Vec<String> {
         let Exec {
             command, args, env, ..
         } = self.exec;
@@ -123,13 +132,13 @@ impl<'a> Plugin<'a> {
             .iter()
             .flat_map(|it| [it.name.clone(), it.value.expose().to_owned()]);
         let words = command.iter().chain(args).cloned();
-        let counts = [args.len().to_string(), self.exec_info_json(cluster)];
+        let counts = [args.len().to_string(), self.kubernetes_exec_info_json(cluster)];
         counts.into_iter().chain(words).chain(environment).collect()
     }
 
-    async fn run(&self, cluster: ClusterInfo, limit: Duration) -> Result<ExecCredential, ExecError> {
+    async fn run(&self, cluster: ClusterInfo, time_limit: Duration) -> Result<ExecCredential, ExecError> {
         let command = || self.command.clone();
-        let (mut child, login) = self.start(&cluster)?;
+        let (mut child, login) = self.spawn_process(&cluster)?;
         let work = async {
             let mut answer = Vec::new();
             if let Some(stdout) = child.stdout.take() {
@@ -142,10 +151,10 @@ impl<'a> Plugin<'a> {
         let outcome = if self.interactive {
             work.await
         } else {
-            let in_time = tokio::time::timeout(limit, work).await;
+            let in_time = tokio::time::timeout(time_limit, work).await;
             in_time.map_err(|_| ExecError::TimedOut {
                 command: command(),
-                limit,
+                limit: time_limit,
             })?
         };
         let (answer, status) = outcome.map_err(|source| ExecError::Start {
@@ -158,7 +167,7 @@ impl<'a> Plugin<'a> {
                 what: format!("printed more than {} MiB", LARGEST_OUTPUT >> 20),
             });
         };
-        login.record_exit();
+        login.record_that_plugin_exited();
         if !status.success() {
             return Err(ExecError::Failed {
                 command: command(),
@@ -169,23 +178,27 @@ impl<'a> Plugin<'a> {
             command: command(),
             what,
         })?;
-        login.release_after_success();
+        login.release_without_cleanup();
         Ok(credential)
     }
 
-    fn start(&self, cluster: &ClusterInfo) -> Result<(Child, RunningLogin), ExecError> {
+    fn spawn_process(&self, cluster: &ClusterInfo) -> Result<(Child, RunningPluginGuard), ExecError> {
         let not_found = |why| ExecError::NotFound {
             command: self.command.clone(),
             why,
-            hint: self.exec.install_hint.as_deref().map(escape_keeping_newlines),
+            hint: self
+                .exec
+                .install_hint
+                .as_deref()
+                .map(escape_controls_except_newlines),
         };
-        let name = kuberc::allowed_command(self.exec.command.as_deref().unwrap_or_default());
+        let name = kuberc::plugin_command_if_allowed(self.exec.command.as_deref().unwrap_or_default());
         let name = name.map_err(|source| ExecError::Forbidden {
             command: self.command.clone(),
             source,
         })?;
         // As in Go, a bare name is looked up in our own PATH, and not in one that the kubeconfig sets.
-        let program = program::find(name.as_os_str()).map_err(not_found)?;
+        let program = program::find_executable(name.as_os_str()).map_err(not_found)?;
         let stdin = if self.interactive {
             Stdio::inherit()
         } else {
@@ -200,7 +213,7 @@ impl<'a> Plugin<'a> {
         command
             .args(&self.exec.args)
             .envs(environment)
-            .env("KUBERNETES_EXEC_INFO", self.exec_info_json(cluster))
+            .env("KUBERNETES_EXEC_INFO", self.kubernetes_exec_info_json(cluster))
             .stdin(stdin)
             .stdout(Stdio::piped())
             .stderr(if self.is_silent {
@@ -209,7 +222,7 @@ impl<'a> Plugin<'a> {
                 Stdio::inherit()
             })
             .kill_on_drop(true);
-        RunningLogin::start(&mut command, self.interactive).map_err(|source| match source.kind() {
+        RunningPluginGuard::spawn(&mut command, self.interactive).map_err(|source| match source.kind() {
             io::ErrorKind::NotFound => not_found(LookupError::Missing),
             _ => ExecError::Start {
                 command: self.command.clone(),
@@ -219,7 +232,7 @@ impl<'a> Plugin<'a> {
     }
 
     /// The value of `KUBERNETES_EXEC_INFO`.
-    fn exec_info_json(&self, cluster: &ClusterInfo) -> String {
+    fn kubernetes_exec_info_json(&self, cluster: &ClusterInfo) -> String {
         let mut spec = serde_json::json!({ "interactive": self.interactive });
         if self.exec.provide_cluster_info {
             spec["cluster"] = serde_json::to_value(cluster).unwrap_or_default();
@@ -229,7 +242,7 @@ impl<'a> Plugin<'a> {
 }
 
 /// Escapes all control characters in a plugin's `installHint` except line breaks, because it comes from a file.
-fn escape_keeping_newlines(hint: &str) -> String {
+fn escape_controls_except_newlines(hint: &str) -> String {
     let lines: Vec<_> = hint.split('\n').map(crate::text::visible).collect();
     lines.join("\n")
 }
@@ -248,21 +261,21 @@ pub(crate) struct ClusterInfo {
     proxy_url: Option<String>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     disable_compression: bool,
-    /// The cluster's extension for plugins in the kubeconfig.
+    /// The content of the cluster entry's `client.authentication.k8s.io/exec` extension.
     #[serde(skip_serializing_if = "Option::is_none")]
     config: Option<serde_json::Value>,
 }
 
 impl ClusterInfo {
-    pub(crate) fn new(cluster: &ClusterEntry, authority: Option<&[u8]>) -> Self {
+    pub(crate) fn for_exec_plugin(cluster: &ClusterEntry, ca_pem: Option<&[u8]>) -> Self {
         Self {
             server: cluster.server.clone().unwrap_or_default(),
             tls_server_name: cluster.tls_server_name.clone(),
             insecure_skip_tls_verify: cluster.insecure_skip_tls_verify,
-            certificate_authority_data: authority.map(|pem| STANDARD.encode(pem)),
+            certificate_authority_data: ca_pem.map(|pem| STANDARD.encode(pem)),
             proxy_url: cluster.proxy_url.clone(),
             disable_compression: cluster.disable_compression,
-            config: cluster.exec_extension().cloned(),
+            config: cluster.extension_for_exec_plugin().cloned(),
         }
     }
 }
@@ -301,8 +314,8 @@ fn parse_expiry(time: &str) -> Result<Timestamp, jiff::Error> {
 }
 
 /// Parses the output of a plugin as an `ExecCredential`. An error never quotes the output.
-fn parse_credential(answer: &[u8], version: &str) -> Result<ExecCredential, String> {
-    let text = str::from_utf8(answer).map_err(|_| "printed something that is not text")?;
+fn parse_credential(plugin_output: &[u8], expected_api_version: &str) -> Result<ExecCredential, String> {
+    let text = str::from_utf8(plugin_output).map_err(|_| "printed something that is not text")?;
     let answer: PluginOutput = serde_json::from_str(text)
         .ok()
         .or_else(|| serde_saphyr::from_str(text).ok())
@@ -312,7 +325,7 @@ fn parse_credential(answer: &[u8], version: &str) -> Result<ExecCredential, Stri
     if !is_one {
         return Err("printed something that is not an ExecCredential".to_owned());
     }
-    if answer.api_version != version {
+    if answer.api_version != expected_api_version {
         let known = [V1, V1BETA1].contains(&answer.api_version.as_str());
         let other = if known {
             &answer.api_version
@@ -320,7 +333,7 @@ fn parse_credential(answer: &[u8], version: &str) -> Result<ExecCredential, Stri
             "another API version"
         };
         return Err(format!(
-            "answered in {other}, and the kubeconfig asks for {version}"
+            "answered in {other}, and the kubeconfig asks for {expected_api_version}"
         ));
     }
     let status = answer.status.ok_or("answered without a status")?;
@@ -354,41 +367,41 @@ type SharedResult = Arc<Mutex<Option<PluginResult>>>;
 
 /// A cache of the results of exec plugins, so that each plugin runs once for all clusters. Clones share the cache.
 #[derive(Clone, Default)]
-pub(crate) struct PluginRuns {
+pub(crate) struct ExecPluginRunner {
     slots: Arc<BlockingMutex<BTreeMap<Vec<String>, SharedResult>>>,
     terminal: Arc<Mutex<()>>,
-    /// The time limit for a plugin that does not prompt, instead of the usual one.
+    /// The time limit for a plugin that does not prompt; `None` means [`PLUGIN_TIMEOUT`].
     limit: Option<Duration>,
-    /// Whether the full-screen view uses the terminal.
+    /// Whether the full-screen view of `-i` uses the terminal, so that no plugin may prompt.
     pub(crate) is_terminal_taken: bool,
 }
 
-impl PluginRuns {
-    pub(crate) fn with_timeout(limit: Duration) -> Self {
+impl ExecPluginRunner {
+    pub(crate) fn with_timeout(timeout_per_plugin: Duration) -> Self {
         Self {
-            limit: Some(limit),
+            limit: Some(timeout_per_plugin),
             ..Self::default()
         }
     }
 
-    /// Empties the cache of results. Earlier clones keep their results.
-    pub(crate) fn forget_results(&mut self) {
+    /// Forgets the cached credentials and failures, so that each exec plugin runs again. Earlier clones keep theirs.
+    pub(crate) fn clear_cached_credentials(&mut self) {
         self.slots = Arc::default();
     }
 
-    pub(crate) fn is_prompting(&self) -> bool {
+    pub(crate) fn is_a_plugin_using_terminal(&self) -> bool {
         self.terminal.try_lock().is_err()
     }
 
-    /// The plugin's result: from an earlier run of the same plugin, or by running it now.
-    pub(crate) async fn cached_or_run(
+    /// The credential from an exec plugin. The plugin is run only if its credential or failure is not cached yet.
+    pub(crate) async fn cached_credential_or_run_plugin(
         &self,
-        plugin: &Plugin<'_>,
+        plugin: &ExecPlugin<'_>,
         cluster: ClusterInfo,
     ) -> Result<ExecCredential, ExecError> {
         let slot = {
             let mut slots = self.slots.lock().unwrap_or_else(PoisonError::into_inner);
-            Arc::clone(slots.entry(plugin.cache_key(&cluster)).or_default())
+            Arc::clone(slots.entry(plugin.credential_cache_key(&cluster)).or_default())
         };
         let mut slot = slot.lock().await;
         if let Some(outcome) = &*slot {
@@ -413,7 +426,7 @@ impl PluginRuns {
 }
 
 /// Shows no fields: the keys of the cache contain the plugins' environments, which may hold secrets.
-impl std::fmt::Debug for PluginRuns {
+impl std::fmt::Debug for ExecPluginRunner {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("PluginRuns").finish_non_exhaustive()
     }
@@ -437,11 +450,14 @@ pub enum ExecError {
     NotFound {
         command: String,
         why: LookupError,
-        /// `installHint` from the kubeconfig, escaped.
+        /// The kubeconfig's `installHint`, which tells how to install the missing plugin, with control characters escaped.
         hint: Option<String>,
     },
     #[error("the exec plugin {command} may not run")]
-    Forbidden { command: String, source: Forbidden },
+    Forbidden {
+        command: String,
+        source: ForbiddenByKuberc,
+    },
     #[error("the exec plugin {command} could not be run")]
     Start { command: String, source: io::Error },
     #[error("the exec plugin {command} failed with {status}")]
@@ -493,7 +509,7 @@ mod tests {
             interactive_mode: mode.map(str::to_owned),
             ..Exec::default()
         };
-        let plugin = Plugin::validate(&exec, "ann", taken, terminal);
+        let plugin = ExecPlugin::validate_and_choose_interactivity(&exec, "ann", taken, terminal);
         plugin
             .map(|plugin| plugin.interactive)
             .map_err(|error| error.to_string())
@@ -568,7 +584,7 @@ mod tests {
     #[test]
     fn a_hint_keeps_its_lines_and_loses_its_escapes() {
         assert_eq!(
-            escape_keeping_newlines("brew install x\n\u{1b}[1m"),
+            escape_controls_except_newlines("brew install x\n\u{1b}[1m"),
             "brew install x\n\\u{1b}[1m"
         );
     }

@@ -5,30 +5,30 @@
 use std::path::Path;
 
 use super::ConnectOptions;
-use super::settings::{Settings, SettingsError};
+use super::settings::{ConnectionSettings, SettingsError};
 use crate::collect::kubeconfig::{ClusterEntry, UserEntry};
 
 const SERVICE_ACCOUNT_DIRECTORY: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 
-/// The settings of the pod, if the program runs in one.
-pub(crate) fn settings(
+/// The connection settings from the pod's service account, with the flags applied; `None` outside a pod.
+pub(crate) fn settings_if_running_in_pod(
     options: &ConnectOptions,
-    variable: impl Fn(&str) -> Option<String>,
-) -> Option<Result<Settings, SettingsError>> {
-    let mut settings = settings_from_service_account(Path::new(SERVICE_ACCOUNT_DIRECTORY), variable)?;
-    Some(settings.apply_flags(options).map(|()| settings))
+    read_env: impl Fn(&str) -> Option<String>,
+) -> Option<Result<ConnectionSettings, SettingsError>> {
+    let mut settings = settings_from_service_account(Path::new(SERVICE_ACCOUNT_DIRECTORY), read_env)?;
+    Some(settings.apply_flags_and_validate(options).map(|()| settings))
 }
 
 fn settings_from_service_account(
-    account: &Path,
-    variable: impl Fn(&str) -> Option<String>,
-) -> Option<Settings> {
-    let filled = |name| variable(name).filter(|value: &String| !value.is_empty());
+    account_directory: &Path,
+    read_env: impl Fn(&str) -> Option<String>,
+) -> Option<ConnectionSettings> {
+    let filled = |name| read_env(name).filter(|value: &String| !value.is_empty());
     let (host, port) = (
         filled("KUBERNETES_SERVICE_HOST")?,
         filled("KUBERNETES_SERVICE_PORT")?,
     );
-    let token = account.join("token");
+    let token = account_directory.join("token");
     if !token.is_file() {
         return None;
     }
@@ -37,9 +37,9 @@ fn settings_from_service_account(
     } else {
         host
     };
-    let authority = account.join("ca.crt");
+    let authority = account_directory.join("ca.crt");
     let shown = |path: &Path| path.to_string_lossy().into_owned();
-    Some(Settings {
+    Some(ConnectionSettings {
         context: None,
         cluster_name: None,
         elsewhere: None,

@@ -8,20 +8,20 @@ use std::path::{Component, Path, PathBuf};
 use serde::Deserialize;
 use serde_saphyr::options::DuplicateKeyPolicy;
 
-use crate::collect::kubeconfig::{first_document, home_directory, non_empty_text};
+use crate::collect::kubeconfig::{first_yaml_document, home_directory, non_empty_text};
 use crate::collect::{program, small_file};
 use crate::yaml::Limit;
 
 /// Why kuberc forbids a credential plugin, or all of them.
 #[derive(Debug, thiserror::Error)]
 #[error("the kuberc file {} {why}", .file.display())]
-pub struct Forbidden {
+pub struct ForbiddenByKuberc {
     file: PathBuf,
     why: String,
 }
 
 /// The command of a credential plugin as it must be run, or an error if the policy in kuberc forbids it.
-pub(super) fn allowed_command(command: &str) -> Result<PathBuf, Forbidden> {
+pub(super) fn plugin_command_if_allowed(command: &str) -> Result<PathBuf, ForbiddenByKuberc> {
     let named = std::env::var_os("KUBERC").filter(|file| !file.is_empty());
     let is_off = named.as_ref().is_some_and(|file| file == "off")
         || std::env::var_os("KUBECTL_KUBERC").is_some_and(|it| it.eq_ignore_ascii_case("false"));
@@ -31,15 +31,15 @@ pub(super) fn allowed_command(command: &str) -> Result<PathBuf, Forbidden> {
         return Ok(command.into());
     };
     let read = small_file::read_text(&file).map_err(|error| format!("cannot be read: {error}"));
-    let outcome = match read.map(|text| Preference::first_valid_in(&text)) {
-        Ok(Ok(Some(preference))) => preference.allowed_command(command),
+    let outcome = match read.map(|text| Preference::from_first_valid_yaml_document(&text)) {
+        Ok(Ok(Some(preference))) => preference.plugin_command_if_kuberc_allows(command),
         // kubectl has other limits, and may find a policy in this file.
         Ok(Err(limit)) => Err(limit.to_string()),
         _ if named.is_none() => Ok(command.into()),
         Ok(Ok(None)) => Err("has no valid Preference of kubectl.config.k8s.io".to_owned()),
         Err(why) => Err(why),
     };
-    outcome.map_err(|why| Forbidden { file, why })
+    outcome.map_err(|why| ForbiddenByKuberc { file, why })
 }
 
 #[derive(Default, Deserialize)]
@@ -58,7 +58,7 @@ struct Preference {
 struct Entry {
     #[serde(deserialize_with = "non_empty_text")]
     command: Option<String>,
-    /// The command, under the key that kubectl 1.35 uses for it.
+    /// The allowed plugin command, under `name`, which is the key that kubectl 1.35 uses for it.
     #[serde(deserialize_with = "non_empty_text")]
     name: Option<String>,
 }
@@ -77,19 +77,19 @@ struct TypeCheckedEntry {
 }
 
 impl Preference {
-    /// The first document that is a valid Preference, if there is one.
-    fn first_valid_in(mut text: &str) -> Result<Option<Self>, Limit> {
+    /// The first YAML document of a kuberc file that is a valid `Preference`, if there is one.
+    fn from_first_valid_yaml_document(mut text: &str) -> Result<Option<Self>, Limit> {
         if text.lines().all(|line| matches!(line.trim(), "" | "---")) {
             return Ok(Some(Self::default()));
         }
         while !text.is_empty() {
-            let document = first_document(text);
-            let options = crate::yaml::options(DuplicateKeyPolicy::LastWins);
+            let document = first_yaml_document(text);
+            let options = crate::yaml::parser_options_with_limits(DuplicateKeyPolicy::LastWins);
             // The YAML is converted to JSON first, as in kubectl, so that a number or a boolean is not accepted as a
             // string.
             let preference = match serde_saphyr::from_str_with_options(document, options) {
-                Ok(json) => Self::decode(&json),
-                Err(error) => Limit::of(&error).map_or(Ok(None), Err)?,
+                Ok(json) => Self::from_json_if_valid(&json),
+                Err(error) => Limit::from_parser_error(&error).map_or(Ok(None), Err)?,
             };
             if preference.is_some() {
                 return Ok(preference);
@@ -99,7 +99,7 @@ impl Preference {
         Ok(None)
     }
 
-    fn decode(json: &serde_json::Value) -> Option<Self> {
+    fn from_json_if_valid(json: &serde_json::Value) -> Option<Self> {
         let version = json["apiVersion"]
             .as_str()?
             .strip_prefix("kubectl.config.k8s.io/")?;
@@ -113,7 +113,7 @@ impl Preference {
         are_clear.then_some(own)
     }
 
-    fn allowed_command(self, command: &str) -> Result<PathBuf, String> {
+    fn plugin_command_if_kuberc_allows(self, command: &str) -> Result<PathBuf, String> {
         let policy = self.policy.unwrap_or_default();
         let refused = |why: &str| {
             Err(format!(
@@ -131,7 +131,7 @@ impl Preference {
         };
         let entries = entries.into_iter().map(|entry| {
             let path = entry.and_then(|it| it.command.or(it.name))?;
-            Some(clean_path(Path::new(&path))).filter(|it| it.as_os_str() == path.as_str())
+            Some(remove_dot_components(Path::new(&path))).filter(|it| it.as_os_str() == path.as_str())
         });
         let Some(entries) = entries.collect::<Option<Vec<_>>>() else {
             return refused(", and an entry that is empty or not the shortest form of its path");
@@ -140,9 +140,10 @@ impl Preference {
         let whole = std::path::absolute(command)
             .ok()
             .filter(|_| command.contains(std::path::is_separator));
-        let command = whole.map_or_else(|| command.into(), |path| clean_path(&path));
+        let command = whole.map_or_else(|| command.into(), |path| remove_dot_components(&path));
         let found = |name: &Path| {
-            program::find(name.as_os_str()).map_or_else(|_| name.to_owned(), |it| clean_path(&it))
+            program::find_executable(name.as_os_str())
+                .map_or_else(|_| name.to_owned(), |it| remove_dot_components(&it))
         };
         if entries.iter().any(|entry| found(entry) == found(&command)) {
             Ok(command)
@@ -153,7 +154,7 @@ impl Preference {
 }
 
 /// Removes `.` and `..` from a path without following links, like Go's `filepath.Clean`.
-fn clean_path(path: &Path) -> PathBuf {
+fn remove_dot_components(path: &Path) -> PathBuf {
     let mut parts = Vec::new();
     for part in path.components() {
         match (part, parts.last()) {
@@ -175,7 +176,7 @@ mod tests {
             let text = format!(
                 "{first}\n---\napiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ncredentialPluginPolicy: DenyAll\n"
             );
-            Preference::first_valid_in(&text).map(|found| found?.policy)
+            Preference::from_first_valid_yaml_document(&text).map(|found| found?.policy)
         };
         assert_eq!(policy("a: ["), Ok(Some("DenyAll".to_owned())));
         assert_eq!(

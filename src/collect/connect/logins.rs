@@ -6,18 +6,18 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use tokio::process::{Child, Command};
 
-use crate::collect::program::ProcessGroup;
+use crate::collect::program::ProcessGroupGuard;
 
 /// The cleanup of each running credential plugin, by its process ID.
-static RUNNING: Mutex<BTreeMap<u32, Cleanup>> = Mutex::new(BTreeMap::new());
+static RUNNING: Mutex<BTreeMap<u32, PluginCleanup>> = Mutex::new(BTreeMap::new());
 
-fn lock_running() -> MutexGuard<'static, BTreeMap<u32, Cleanup>> {
+fn lock_running_plugins() -> MutexGuard<'static, BTreeMap<u32, PluginCleanup>> {
     RUNNING.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Kills all running credential plugins, and returns whether there was one.
 pub(crate) fn kill_running_credential_plugins() -> bool {
-    let mut running = lock_running();
+    let mut running = lock_running_plugins();
     let is_any = !running.is_empty();
     running.clear();
     is_any
@@ -25,21 +25,21 @@ pub(crate) fn kill_running_credential_plugins() -> bool {
 
 /// A guard that kills a credential plugin when it is dropped. Drop it before the child handle, because the process ID may
 /// then be reused.
-pub(super) struct RunningLogin(u32);
+pub(super) struct RunningPluginGuard(u32);
 
-impl RunningLogin {
-    pub(super) fn start(command: &mut Command, interactive: bool) -> std::io::Result<(Child, Self)> {
+impl RunningPluginGuard {
+    pub(super) fn spawn(command: &mut Command, interactive: bool) -> std::io::Result<(Child, Self)> {
         // A plugin that uses the terminal must stay in the foreground, where Ctrl-C reaches it.
         #[cfg(unix)]
         if !interactive {
             command.process_group(0);
         }
-        let mut running = lock_running();
+        let mut running = lock_running_plugins();
         #[cfg(unix)]
         let modes = interactive.then(terminal::terminal_modes_to_restore).flatten();
         let child = command.spawn()?;
         let id = child.id().expect("nothing has waited for the child");
-        let cleanup = Cleanup {
+        let cleanup = PluginCleanup {
             process: Some(id),
             interactive,
             #[cfg(unix)]
@@ -50,35 +50,37 @@ impl RunningLogin {
     }
 
     /// Records that the plugin has exited by itself, so that the processes that it has started are not killed.
-    pub(super) fn record_exit(&self) {
-        lock_running().entry(self.0).and_modify(|it| it.process = None);
+    pub(super) fn record_that_plugin_exited(&self) {
+        lock_running_plugins()
+            .entry(self.0)
+            .and_modify(|it| it.process = None);
     }
 
     /// Drops the guard after a successful login without restoring the terminal, because a pager may have changed its
     /// modes meanwhile.
-    pub(super) fn release_after_success(self) {
-        std::mem::forget(lock_running().remove(&self.0));
+    pub(super) fn release_without_cleanup(self) {
+        std::mem::forget(lock_running_plugins().remove(&self.0));
     }
 }
 
-impl Drop for RunningLogin {
+impl Drop for RunningPluginGuard {
     fn drop(&mut self) {
         // The lock is held until the terminal is restored, so that no other thread ends the program before.
-        let mut running = lock_running();
+        let mut running = lock_running_plugins();
         running.remove(&self.0);
     }
 }
 
-struct Cleanup {
+struct PluginCleanup {
     process: Option<u32>,
     interactive: bool,
     #[cfg(unix)]
     modes: Option<rustix::termios::Termios>,
 }
 
-impl Drop for Cleanup {
+impl Drop for PluginCleanup {
     fn drop(&mut self) {
-        drop(ProcessGroup::new(self.process.filter(|_| !self.interactive)));
+        drop(ProcessGroupGuard::new(self.process.filter(|_| !self.interactive)));
         #[cfg(unix)]
         if self.interactive {
             terminal::kill_plugin_and_restore_terminal(self.process, self.modes.as_ref());
@@ -110,9 +112,9 @@ mod terminal {
 
     /// Kills the plugin and restores the terminal's modes. Errors are ignored: the plugin may have ended, or the terminal
     /// may be closed.
-    pub(super) fn kill_plugin_and_restore_terminal(plugin: Option<u32>, modes: Option<&Termios>) {
+    pub(super) fn kill_plugin_and_restore_terminal(plugin_pid: Option<u32>, modes: Option<&Termios>) {
         let mut when = OptionalActions::Now;
-        if let Some(plugin) = plugin.and_then(|id| Pid::from_raw(id.cast_signed())) {
+        if let Some(plugin) = plugin_pid.and_then(|id| Pid::from_raw(id.cast_signed())) {
             let _ = kill_process(plugin, Signal::KILL);
             // The shell would show a password that was half typed.
             when = OptionalActions::Flush;

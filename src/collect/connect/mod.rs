@@ -28,14 +28,14 @@ mod tls;
 
 pub(crate) use client::ClientFactory;
 pub use connection::Connection;
-pub(crate) use connection::Contexts;
+pub(crate) use connection::KubeconfigContexts;
 pub(crate) use connection::run_until_ctrl_c;
 pub use console::Console;
-pub(crate) use endpoint::Endpoint;
+pub(crate) use endpoint::ApiServerEndpoint;
 pub use error::{ConnectError, ConnectErrorKind};
 pub(crate) use logins::kill_running_credential_plugins;
 pub use options::ConnectOptions;
 pub(crate) use options::ReadLimits;
-pub(crate) use options::Shared;
+pub(crate) use options::SharedRunState;
 #[cfg(feature = "server")]
 pub(crate) use tls::crypto_provider;

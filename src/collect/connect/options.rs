@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use jiff::SignedDuration;
 
-use super::address::Address;
-use super::exec::PluginRuns;
-use crate::collect::cap::Cap;
+use super::address::ServerAddress;
+use super::exec::ExecPluginRunner;
+use crate::collect::cap::ObjectCountCap;
 use crate::collect::kubeconfig::Kubeconfig;
 use crate::collect::small_file::is_pipe;
-use crate::run_flags::{Flag, RunFlags, Use};
+use crate::run_flags::{Flag, PrintedCommand, RunFlags};
 
 /// The connection flags as the user typed them, named as in kubectl.
 #[derive(Clone, Debug, Default)]
@@ -37,7 +37,7 @@ pub struct ConnectOptions {
     pub verbosity: i32,
     /// Whether standard input is used for something else (`--rollout-file -`), so that no exec plugin may read it.
     pub stdin_taken: bool,
-    pub shared: Shared,
+    pub shared: SharedRunState,
 }
 
 impl ConnectOptions {
@@ -68,7 +68,7 @@ impl ConnectOptions {
     }
 
     /// The flags with which another command connects to the same cluster as the same user.
-    pub(crate) fn run_flags(&self) -> RunFlags {
+    pub(crate) fn flags_to_reach_same_cluster(&self) -> RunFlags {
         let given = self.clone().without_empty_flags();
         let mut flags = RunFlags::default();
         let add_file = |flags: &mut RunFlags, flag, path: Option<PathBuf>| {
@@ -80,11 +80,11 @@ impl ConnectOptions {
         flags.add(Flag::Context, given.context);
         flags.add(Flag::Cluster, given.cluster);
         flags.add(Flag::User, given.user);
-        match given.server.and_then(|it| Address::parse(&it, "").ok()) {
+        match given.server.and_then(|it| ServerAddress::parse(&it, "").ok()) {
             Some(address) if address.login.is_some() => {
-                flags.add_secret(Flag::Server, Some(address.without_login()));
+                flags.add_secret(Flag::Server, Some(address.url_without_user_and_password()));
             }
-            address => flags.add(Flag::Server, address.map(|it| it.without_login())),
+            address => flags.add(Flag::Server, address.map(|it| it.url_without_user_and_password())),
         }
         if given.token.is_some() {
             flags.add_secret(Flag::Token, None);
@@ -101,8 +101,8 @@ impl ConnectOptions {
         add_file(&mut flags, Flag::ClientCertificate, given.client_certificate);
         add_file(&mut flags, Flag::ClientKey, given.client_key);
         flags.add(Flag::TlsServerName, given.tls_server_name);
-        flags.add_switch(Flag::InsecureSkipTlsVerify, given.insecure_skip_tls_verify);
-        flags.add_switch(
+        flags.add_boolean_flag_if_given(Flag::InsecureSkipTlsVerify, given.insecure_skip_tls_verify);
+        flags.add_boolean_flag_if_given(
             Flag::DisableCompression,
             given.disable_compression.then_some(true),
         );
@@ -110,20 +110,22 @@ impl ConnectOptions {
         flags
     }
 
-    /// The flags for `kubectl config` in a hint.
+    /// The connection flags to append to a `kubectl config` command that an error message suggests.
     pub(crate) fn flags_for_kubectl_config_hint(&self) -> String {
-        self.run_flags()
-            .shell_text_for_hint(Use::KubectlConfig)
+        self.flags_to_reach_same_cluster()
+            .shell_text_without_variables(PrintedCommand::KubectlConfig)
             .to_string()
     }
 
-    /// The flags for any other `kubectl` command in a hint. The flags contain no secret.
-    pub(crate) fn kubectl_flags(&self) -> String {
-        self.run_flags().shell_text_for_hint(Use::Kubectl).to_string()
+    /// The connection flags to append to a suggested kubectl command other than `kubectl config`. They contain no secret.
+    pub(crate) fn flags_for_kubectl_hint(&self) -> String {
+        self.flags_to_reach_same_cluster()
+            .shell_text_without_variables(PrintedCommand::Kubectl)
+            .to_string()
     }
 }
 
-/// The time limit for a run, unless `--request-timeout` sets a longer one.
+/// The longest time for reading one cluster, unless `--request-timeout` allows more for a single request.
 const LONGEST_RUN: Duration = Duration::from_secs(600);
 
 /// The limits on time and on the number of objects for reading a cluster.
@@ -132,14 +134,17 @@ pub(crate) struct ReadLimits {
     /// The time limit for one request and its answer; `None` means no limit.
     pub(crate) request: Option<Duration>,
     pub(crate) run: Duration,
-    pub(crate) cap: Cap,
+    pub(crate) cap: ObjectCountCap,
 }
 
 impl ReadLimits {
-    /// The limits that follow from `--request-timeout` or its default, and from the settings that all clusters of the run
-    /// share.
-    pub(crate) fn new(request_timeout: Option<&str>, shared: &Shared) -> Result<Self, TimeoutError> {
-        let request = request_timeout.map_or(Ok(Some(DEFAULT_REQUEST_TIMEOUT)), parse_timeout)?;
+    /// The limits that follow from `--request-timeout` or its default, and from `--cluster-timeout` and `--max-memory` in
+    /// `shared`.
+    pub(crate) fn from_flags(
+        request_timeout_flag: Option<&str>,
+        shared: &SharedRunState,
+    ) -> Result<Self, TimeoutError> {
+        let request = request_timeout_flag.map_or(Ok(Some(DEFAULT_REQUEST_TIMEOUT)), parse_timeout)?;
         let run = request.map_or(LONGEST_RUN, |request| {
             (request * 10)
                 .clamp(Duration::from_secs(10), LONGEST_RUN)
@@ -158,33 +163,33 @@ impl ReadLimits {
 
 /// The kubeconfig, plugin results and limits that all clusters of one run share. Clones share them too.
 #[derive(Clone, Debug, Default)]
-pub struct Shared {
+pub struct SharedRunState {
     /// The kubeconfig, if it was already read.
     pub(super) kubeconfig: Option<Arc<Kubeconfig>>,
     /// The context that was current when `serve` or `agent` first selected a cluster, kept for later connections. The
     /// inner value is `None` in a pod without a current context.
     pub(crate) kept_context: Option<Arc<OnceLock<Option<String>>>>,
-    pub(super) plugins: PluginRuns,
-    /// The time limit for one cluster.
+    pub(super) plugins: ExecPluginRunner,
+    /// `--cluster-timeout`: the time limit for each cluster of a run on many clusters.
     pub(super) cluster_timeout: Option<Duration>,
-    pub(crate) cap: Cap,
+    pub(crate) cap: ObjectCountCap,
 }
 
-impl Shared {
+impl SharedRunState {
     /// Makes the next connection read the kubeconfig and run its credential plugin again, because credentials expire.
-    pub(crate) fn forget_credentials(&mut self) {
+    pub(crate) fn clear_cached_credentials(&mut self) {
         self.kubeconfig = None;
-        self.plugins.forget_results();
+        self.plugins.clear_cached_credentials();
     }
 
     /// From now on, a credential plugin that is started does not get the terminal.
-    pub(crate) fn forbid_prompts(&mut self) {
+    pub(crate) fn forbid_credential_prompts(&mut self) {
         self.plugins.is_terminal_taken = true;
     }
 
     /// Whether a credential plugin uses the terminal at the moment.
-    pub(crate) fn is_prompting(&self) -> bool {
-        self.plugins.is_prompting()
+    pub(crate) fn is_credential_plugin_prompting(&self) -> bool {
+        self.plugins.is_a_plugin_using_terminal()
     }
 }
 
@@ -195,7 +200,7 @@ pub struct TimeoutError(pub String);
 /// The time limit for a request if `--request-timeout` is not given.
 pub(crate) const DEFAULT_REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Parses a timeout; `None` is 0, which means no limit for a single request.
+/// Parses a value of `--request-timeout`. The value 0 gives `None`, which means no limit for a single request.
 pub(crate) fn parse_timeout(text: &str) -> Result<Option<Duration>, TimeoutError> {
     let duration = match text.parse() {
         Ok(seconds) => Some(Duration::from_secs(seconds)),
@@ -217,7 +222,7 @@ mod tests {
     #[test]
     fn limits_are_finite_whatever_is_asked_for() {
         let limits = |text: Option<&str>| {
-            let limits = ReadLimits::new(text, &Shared::default()).unwrap();
+            let limits = ReadLimits::from_flags(text, &SharedRunState::default()).unwrap();
             (limits.request.map(|it| it.as_secs()), limits.run.as_secs())
         };
         assert_eq!(limits(None), (Some(30), 300));
@@ -226,7 +231,7 @@ mod tests {
         assert_eq!(limits(Some("2m")), (Some(120), 600));
         assert_eq!(limits(Some("1h")), (Some(3600), 3600));
         assert_eq!(limits(Some(&u64::MAX.to_string())), limits(Some("8784h")));
-        assert!(ReadLimits::new(Some("soon"), &Shared::default()).is_err());
+        assert!(ReadLimits::from_flags(Some("soon"), &SharedRunState::default()).is_err());
     }
 
     #[test]
@@ -240,7 +245,7 @@ mod tests {
             ..ConnectOptions::default()
         };
         assert_eq!(
-            options.kubectl_flags(),
+            options.flags_for_kubectl_hint(),
             " --context 'my prod' --server https://k.example/prefix --as ann"
         );
     }

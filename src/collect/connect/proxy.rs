@@ -6,7 +6,7 @@ use std::net::IpAddr;
 use http::Uri;
 use ipnet::IpNet;
 
-use super::address::{Address, Login};
+use super::address::{ServerAddress, UserAndPassword};
 
 /// Why a proxy cannot be used. The message does not repeat its address, which often contains a password.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -20,12 +20,12 @@ pub enum ProxyError {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Proxy {
     pub(crate) uri: Uri,
-    pub(crate) login: Option<Login>,
+    pub(crate) login: Option<UserAndPassword>,
 }
 
-/// Chooses the proxy; `proxy-url` overrides the environment.
+/// The proxy for this API server, if any: `proxy-url` of the kubeconfig, else the one from `HTTPS_PROXY` or `HTTP_PROXY`.
 pub(crate) fn proxy_for_server(
-    server: &Address,
+    server: &ServerAddress,
     proxy_url: Option<&str>,
     read_env: impl Fn(&str) -> Option<String>,
 ) -> Result<Option<Proxy>, ProxyError> {
@@ -48,7 +48,7 @@ pub(crate) fn proxy_for_server(
         return Ok(None);
     };
     let exempt = either("NO_PROXY", "no_proxy").map_or_default(|(_, list)| list);
-    if !uses_proxy(server.host(), server.port(), &exempt) {
+    if !is_host_reached_through_proxy(server.host(), server.port(), &exempt) {
         return Ok(None);
     }
     Proxy::parse(&value, &name, true).map(Some)
@@ -72,7 +72,7 @@ impl Proxy {
             _ => return Err(ProxyError::Scheme(name_in_errors.to_owned())),
         };
         let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
-        let (login, host) = Login::split(authority).ok_or_else(shape)?;
+        let (login, host) = UserAndPassword::split_from_url_authority(authority).ok_or_else(shape)?;
         let has_port = host.rsplit_once(':').is_some_and(|(_, port)| !port.contains(']'));
         let port = if has_port {
             String::new()
@@ -97,7 +97,7 @@ impl Proxy {
 }
 
 /// Whether the proxy of the environment is used for this server, by Go's rules for `NO_PROXY`.
-fn uses_proxy(host: &str, port: u16, no_proxy_list: &str) -> bool {
+fn is_host_reached_through_proxy(host: &str, port: u16, no_proxy_list: &str) -> bool {
     let ip: Option<IpAddr> = host.parse().ok();
     if host == "localhost" || ip.is_some_and(|ip| ip.is_loopback()) {
         return false;
@@ -118,7 +118,7 @@ fn matches_no_proxy_entry(entry: &str, host: &str, ip: Option<IpAddr>, port: u16
     if let Ok(net) = entry.parse::<IpNet>() {
         return ip.is_some_and(|ip| net.contains(&ip));
     }
-    let (name, wanted_port) = split_port(entry);
+    let (name, wanted_port) = split_host_and_port(entry);
     if wanted_port.is_some_and(|wanted| wanted != port.to_string()) || name.is_empty() {
         return false;
     }
@@ -141,15 +141,15 @@ fn matches_no_proxy_entry(entry: &str, host: &str, ip: Option<IpAddr>, port: u16
 }
 
 /// Splits `host:port`. As in Go, an IPv6 address loses its brackets only if a port follows.
-fn split_port(entry: &str) -> (&str, Option<&str>) {
-    if let Some(rest) = entry.strip_prefix('[')
+fn split_host_and_port(no_proxy_entry: &str) -> (&str, Option<&str>) {
+    if let Some(rest) = no_proxy_entry.strip_prefix('[')
         && let Some((host, port)) = rest.split_once("]:")
     {
         return (host, Some(port));
     }
-    match entry.split_once(':') {
+    match no_proxy_entry.split_once(':') {
         Some((host, port)) if !port.contains(':') => (host, Some(port)),
-        _ => (entry, None),
+        _ => (no_proxy_entry, None),
     }
 }
 
@@ -162,7 +162,7 @@ mod tests {
         proxy_url: Option<&str>,
         env: &[(&str, &str)],
     ) -> Result<Option<String>, ProxyError> {
-        let server = Address::parse(server, "--server").unwrap();
+        let server = ServerAddress::parse(server, "--server").unwrap();
         let variable = |name: &str| {
             env.iter()
                 .find(|(key, _)| *key == name)
@@ -247,7 +247,7 @@ mod tests {
 
     #[test]
     fn credentials_stand_apart_and_are_never_in_an_error() {
-        let server = Address::parse("https://k.example", "--server").unwrap();
+        let server = ServerAddress::parse("https://k.example", "--server").unwrap();
         let proxy = proxy_for_server(&server, Some("http://ann:p%40ss@p:3128"), |_| None)
             .unwrap()
             .unwrap();

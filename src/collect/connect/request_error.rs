@@ -1,14 +1,14 @@
 //! What can fail between a request and its answer, with a hint for each case. Texts from the server are kept unchanged;
-//! [`RequestError::map_texts`] masks them, and they are shortened where they are shown.
+//! [`RequestError::map_server_supplied_texts`] masks them, and they are shortened where they are shown.
 
 use std::error::Error;
 use std::time::Duration;
 use std::{fmt, io};
 
 use super::tls::HandshakeError;
-use crate::collect::error_chain::{chain, innermost_message};
+use crate::collect::error_chain::{error_and_its_causes, innermost_message};
 use crate::inventory::read_gap::{ReadFault, trimmed_excerpt_if_not_empty};
-use crate::text::{excerpt, visible};
+use crate::text::{short_escaped_excerpt, visible};
 
 /// Why a request failed. Unlike the [`ReadFault`] that it later becomes, it has what retries and hints need, and its
 /// texts are not shortened.
@@ -40,7 +40,7 @@ impl fmt::Display for RequestError {
                 f,
                 "the server answered {code} and redirects to {}: redirects are not followed, because the credentials \
                  would be sent there",
-                excerpt(to)
+                short_escaped_excerpt(to)
             ),
             _ => f.write_str(&visible(&ReadFault::from(self).to_string())),
         }
@@ -63,7 +63,7 @@ impl From<&RequestError> for ReadFault {
                         known.canonical_reason().map(str::to_owned)
                     }),
                 message: status.message.as_deref().and_then(trimmed_excerpt_if_not_empty),
-                user: status.user(),
+                user: status.user_named_in_message(),
             },
             RequestError::NotKubernetes {
                 code,
@@ -93,8 +93,8 @@ impl From<&RequestError> for ReadFault {
 }
 
 impl RequestError {
-    /// The HTTP status, if there was an answer.
-    pub(crate) fn code(&self) -> Option<u16> {
+    /// The HTTP status code, if the server sent a response.
+    pub(crate) fn http_status_code(&self) -> Option<u16> {
         match self {
             Self::Status(status) => Some(status.code),
             Self::NotKubernetes { code, .. } | Self::OtherServer { code, .. } => Some(*code),
@@ -137,7 +137,7 @@ impl RequestError {
         }
     }
 
-    /// How long the server asks to wait.
+    /// How long the server asks the client to wait before it repeats the request.
     pub(crate) fn retry_after(&self) -> Option<Duration> {
         match self {
             Self::Status(status) => status.retry_after,
@@ -183,7 +183,7 @@ impl RequestError {
 
     /// Classifies an error that the HTTP client returned instead of a response.
     pub(crate) fn from_client_error(error: &(dyn Error + 'static)) -> Self {
-        Self::NoConnection(TransportError::of(error))
+        Self::NoConnection(TransportError::from_error_chain(error))
     }
 
     /// Classifies an error in reading a response body: the body ended early, or it cannot be decompressed.
@@ -192,15 +192,16 @@ impl RequestError {
             let io = error.downcast_ref::<io::Error>().map(io::Error::kind);
             error.is::<hyper::Error>() || io == Some(io::ErrorKind::UnexpectedEof)
         };
-        if chain(error).any(|error| is_cut(&error)) {
+        if error_and_its_causes(error).any(|error| is_cut(&error)) {
             Self::Cut
         } else {
             Self::Garbled(innermost_message(error))
         }
     }
 
-    /// Changes every text that came from the server, which may repeat what was sent to it.
-    pub(crate) fn map_texts(self, change: impl Fn(&str) -> String) -> Self {
+    /// Applies `change` to every text in this error that came from the server, for example to mask a credential that the
+    /// server has repeated.
+    pub(crate) fn map_server_supplied_texts(self, change: impl Fn(&str) -> String) -> Self {
         let changed = |text: Option<String>| text.map(|text| change(&text));
         match self {
             Self::Status(status) => Self::Status(StatusError {
@@ -247,7 +248,7 @@ pub struct StatusError {
 
 impl StatusError {
     /// The user that the server's message names.
-    pub(crate) fn user(&self) -> Option<String> {
+    pub(crate) fn user_named_in_message(&self) -> Option<String> {
         let message = self.message.as_deref()?;
         let rest = &message[message.find("User \"")? + "User ".len()..];
         // Go quotes strings as JSON does, for every name that is likely.
@@ -268,7 +269,7 @@ pub enum TransportError {
     Reset,
     #[error("no connection was made in time")]
     TimedOut,
-    #[error("the proxy did not let the connection through: {}", excerpt(.0))]
+    #[error("the proxy did not let the connection through: {}", short_escaped_excerpt(.0))]
     Proxy(String),
     #[error("the proxy asks for a name and a password, or rejects them")]
     ProxyLogin,
@@ -278,7 +279,7 @@ pub enum TransportError {
     NoTls,
     #[error("there is no connection: the server does not use HTTP")]
     NoHttp,
-    #[error("there is no connection: {}", excerpt(.0))]
+    #[error("there is no connection: {}", short_escaped_excerpt(.0))]
     Other(String),
 }
 
@@ -305,8 +306,8 @@ impl TransportError {
 
     /// Finds the original cause of an error. Errors of proxies and the resolver are recognised by their text, because
     /// the library's types are private.
-    fn of(error: &(dyn Error + 'static)) -> Self {
-        for error in chain(error) {
+    fn from_error_chain(error: &(dyn Error + 'static)) -> Self {
+        for error in error_and_its_causes(error) {
             if let Some(tls) = error.downcast_ref::<rustls::Error>() {
                 return Self::from_tls_error(tls);
             }
@@ -360,7 +361,7 @@ impl TransportError {
         if matches!(error, rustls::Error::InvalidMessage(_)) {
             return Self::NoTls;
         }
-        Self::Tls(HandshakeError::of(error))
+        Self::Tls(HandshakeError::from_rustls_error(error))
     }
 }
 
@@ -480,7 +481,7 @@ mod tests {
                 message: Some(message.to_owned()),
                 ..StatusError::default()
             }
-            .user()
+            .user_named_in_message()
         };
         assert_eq!(
             user(r#"User "system:serviceaccount:a:b" cannot list"#).as_deref(),

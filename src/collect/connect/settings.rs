@@ -6,27 +6,27 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use super::ConnectOptions;
-use super::hidden::{HiddenCluster, normalized_address};
+use super::hidden::{ClusterHiddenByMerge, normalized_server_url};
 use crate::collect::kubeconfig::{ClusterEntry, Kubeconfig, UserEntry};
 use crate::collect::masking::SecretString;
-use crate::typed_words::{nearest, shell_word};
+use crate::typed_words::{most_similar_word, shell_word};
 
 /// The cluster and the user of a run, with the flags applied.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Settings {
+pub(crate) struct ConnectionSettings {
     pub(crate) context: Option<String>,
     pub(crate) cluster_name: Option<String>,
-    /// The cluster or address of `--cluster` or `--server`, if that is not where the context leads.
+    /// The name from `--cluster` or the address from `--server`, if it selects another cluster than the context does.
     pub(crate) elsewhere: Option<String>,
     pub(crate) cluster: ClusterEntry,
     pub(crate) user_name: Option<String>,
     pub(crate) user: UserEntry,
 }
 
-impl Settings {
+impl ConnectionSettings {
     /// Selects context, cluster and user, and applies the flags. `None` if nothing names a server; then only an
     /// in-cluster configuration is possible.
-    pub(crate) fn choose(
+    pub(crate) fn from_kubeconfig_and_flags(
         kubeconfig: &Kubeconfig,
         options: &ConnectOptions,
     ) -> Result<Option<Self>, SettingsError> {
@@ -39,7 +39,7 @@ impl Settings {
             None => kubeconfig.contexts.get(""),
             Some(name) => match kubeconfig.contexts.get(name) {
                 None => {
-                    return Err(unknown_name_error(
+                    return Err(unknown_entry_error(
                         kubeconfig,
                         "context",
                         name,
@@ -50,7 +50,8 @@ impl Settings {
             },
         };
         if let Some(name) = &context_name
-            && let Some(source) = HiddenCluster::intended_by_context(kubeconfig, name, options)
+            && let Some(source) =
+                ClusterHiddenByMerge::find_in_file_that_defines_context(kubeconfig, name, options)
         {
             let context = name.clone();
             return Err(SettingsError::Hidden { context, source });
@@ -65,7 +66,7 @@ impl Settings {
             // A server from a flag needs no cluster, unless a flag names one.
             Some(_) if options.server.is_some() && options.cluster.is_none() => None,
             Some((name, None)) => {
-                return Err(unknown_name_error(
+                return Err(unknown_entry_error(
                     kubeconfig,
                     "cluster",
                     name,
@@ -83,7 +84,7 @@ impl Settings {
                 Some(user) => user.clone(),
                 None if logged_in && options.user.is_none() => UserEntry::default(),
                 None => {
-                    return Err(unknown_name_error(
+                    return Err(unknown_entry_error(
                         kubeconfig,
                         "user",
                         name,
@@ -108,11 +109,11 @@ impl Settings {
                 .as_ref()
                 .and_then(|name| kubeconfig.clusters.get(name));
             // Behind one address, a proxy may route by the rest of the entry.
-            settings.elsewhere = match normalized_address(&settings.cluster) {
-                read if read == normalized_address(&named) => {
+            settings.elsewhere = match normalized_server_url(&settings.cluster) {
+                read if read == normalized_server_url(&named) => {
                     options.cluster.clone().filter(|_| own != Some(&named))
                 }
-                read => read.filter(|read| own.and_then(normalized_address).as_ref() != Some(read)),
+                read => read.filter(|read| own.and_then(normalized_server_url).as_ref() != Some(read)),
             };
         }
         match (&settings.cluster.server, &settings.cluster_name) {
@@ -122,15 +123,16 @@ impl Settings {
         }
     }
 
-    /// Applies the flags, and rejects what client-go rejects.
-    pub(crate) fn apply_flags(&mut self, options: &ConnectOptions) -> Result<(), SettingsError> {
+    /// Overrides the cluster and user entries with the command-line flags, and rejects the combinations that client-go
+    /// rejects.
+    pub(crate) fn apply_flags_and_validate(&mut self, options: &ConnectOptions) -> Result<(), SettingsError> {
         self.override_with_flags(options)?;
         self.reject_invalid_combinations()
     }
 
     /// The error if nothing names a server and there is no in-cluster configuration.
     pub(crate) fn no_server_error(kubeconfig: &Kubeconfig, options: &ConnectOptions) -> SettingsError {
-        let place = describe_files(kubeconfig);
+        let place = describe_files_for_error(kubeconfig);
         if let Some(name) = options.context.as_ref().or(kubeconfig.current_context.as_ref()) {
             let name = name.clone();
             return SettingsError::NoCluster { name, place };
@@ -143,27 +145,27 @@ impl Settings {
     }
 }
 
-fn unknown_name_error<'a>(
+fn unknown_entry_error<'a>(
     kubeconfig: &Kubeconfig,
-    kind: &'static str,
+    entry_kind: &'static str,
     name: &str,
-    known: impl Iterator<Item = &'a String>,
+    known_names: impl Iterator<Item = &'a String>,
 ) -> SettingsError {
-    let files = describe_files(kubeconfig);
+    let files = describe_files_for_error(kubeconfig);
     let is_none = kubeconfig.all_missing || kubeconfig.files.is_empty();
     SettingsError::Unknown {
-        kind,
+        kind: entry_kind,
         name: name.to_owned(),
         place: if is_none {
             format!("any kubeconfig: {files}")
         } else {
             files
         },
-        known: known.cloned().collect(),
+        known: known_names.cloned().collect(),
     }
 }
 
-fn describe_files(kubeconfig: &Kubeconfig) -> String {
+fn describe_files_for_error(kubeconfig: &Kubeconfig) -> String {
     let names: Vec<_> = kubeconfig
         .files
         .iter()
@@ -176,15 +178,15 @@ fn describe_files(kubeconfig: &Kubeconfig) -> String {
     }
 }
 
-impl Settings {
+impl ConnectionSettings {
     fn override_with_flags(&mut self, options: &ConnectOptions) -> Result<(), SettingsError> {
-        self.override_cluster(options);
-        self.override_user(options)
+        self.override_cluster_with_flags(options);
+        self.override_user_with_flags(options)
     }
 
     /// Applies the flags to the cluster entry. A trust setting in a flag replaces the one in the file. With `--server`,
     /// the file's `tls-server-name` no longer applies.
-    fn override_cluster(&mut self, options: &ConnectOptions) {
+    fn override_cluster_with_flags(&mut self, options: &ConnectOptions) {
         let cluster = &mut self.cluster;
         let insecure = options.insecure_skip_tls_verify == Some(true);
         if insecure || options.certificate_authority.is_some() {
@@ -201,7 +203,7 @@ impl Settings {
 
     /// Applies the flags to the user entry. A certificate, a key or a token on the command line replaces the one in the
     /// file, in whichever form it is there.
-    fn override_user(&mut self, options: &ConnectOptions) -> Result<(), SettingsError> {
+    fn override_user_with_flags(&mut self, options: &ConnectOptions) -> Result<(), SettingsError> {
         let user = &mut self.user;
         if let Some(certificate) = &options.client_certificate {
             user.client_certificate = Some(path_to_string(certificate));
@@ -333,7 +335,10 @@ pub enum SettingsError {
     #[error("context \"{}\" names no cluster in {place}", .name.escape_debug())]
     NoCluster { name: String, place: String },
     #[error("context \"{}\" leads to the cluster of another file", .context.escape_debug())]
-    Hidden { context: String, source: HiddenCluster },
+    Hidden {
+        context: String,
+        source: ClusterHiddenByMerge,
+    },
     #[error(
         "the kubeconfig now names another server, which may be another cluster: {now} in place of {first}"
     )]
@@ -363,13 +368,13 @@ impl SettingsError {
             Self::Unknown {
                 kind, name, known, ..
             } => {
-                let near = nearest(name, known.iter().map(String::as_str));
+                let near = most_similar_word(name, known.iter().map(String::as_str));
                 Some(match near {
                     Some(near) => format!("did you mean --{kind} {}?", quoted_for_shell(near)),
-                    None => hint_listing_names(kind, known),
+                    None => hint_listing_known_entries(kind, known),
                 })
             }
-            Self::NoContext { known, .. } => Some(hint_listing_names("context", known)),
+            Self::NoContext { known, .. } => Some(hint_listing_known_entries("context", known)),
             Self::NoCluster { .. } => {
                 Some("name one with --cluster NAME, or a server with --server URL".to_owned())
             }
@@ -381,7 +386,7 @@ impl SettingsError {
             Self::Hidden { source, .. } => Some(format!(
                 "add --kubeconfig {}, or rename {} in that file",
                 quoted_for_shell(&path_to_string(&source.file)),
-                source.entries_to_rename()
+                source.kubeconfig_entries_to_rename()
             )),
             Self::Moved { .. } => {
                 Some("restore the kubeconfig, or start again for the new server".to_owned())
@@ -398,13 +403,17 @@ fn quoted_for_shell(name: &str) -> String {
     shell_word(&name.replace('\n', "\\n"))
 }
 
-fn hint_listing_names(kind: &str, known: &[String]) -> String {
-    if known.is_empty() {
+fn hint_listing_known_entries(entry_kind: &str, known_names: &[String]) -> String {
+    if known_names.is_empty() {
         return "\"kubectl config view{config}\" shows the kubeconfig".to_owned();
     }
-    let shown: Vec<_> = known.iter().take(10).map(|name| quoted_for_shell(name)).collect();
-    let more = if known.len() > 10 { ", …" } else { "" };
-    format!("choose one with --{kind}: {}{more}", shown.join(", "))
+    let shown: Vec<_> = known_names
+        .iter()
+        .take(10)
+        .map(|name| quoted_for_shell(name))
+        .collect();
+    let more = if known_names.len() > 10 { ", …" } else { "" };
+    format!("choose one with --{entry_kind}: {}{more}", shown.join(", "))
 }
 
 #[cfg(test)]
@@ -427,7 +436,7 @@ users: [{name: u1, user: {token: t}}]
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("config");
         std::fs::write(&path, text).unwrap();
-        let mut read = Kubeconfig::read(vec![path], true).unwrap();
+        let mut read = Kubeconfig::read_and_merge(vec![path], true).unwrap();
         read.files = vec![PathBuf::from("/config")];
         read
     }
@@ -443,7 +452,9 @@ users: [{name: u1, user: {token: t}}]
                 context: Some(context.to_owned()),
                 ..ConnectOptions::default()
             };
-            message_with_hint(&Settings::choose(&kubeconfig(TWO), &options).unwrap_err())
+            message_with_hint(
+                &ConnectionSettings::from_kubeconfig_and_flags(&kubeconfig(TWO), &options).unwrap_err(),
+            )
         };
         for (context, expected) in [
             (
@@ -467,9 +478,12 @@ users: [{name: u1, user: {token: t}}]
     fn where_nothing_names_a_server_it_is_said_what_there_is() {
         let options = ConnectOptions::default();
         for text in ["", "contexts: [{name: a}]"] {
-            assert_eq!(Settings::choose(&kubeconfig(text), &options), Ok(None));
+            assert_eq!(
+                ConnectionSettings::from_kubeconfig_and_flags(&kubeconfig(text), &options),
+                Ok(None)
+            );
         }
-        let missing = Settings::no_server_error(&kubeconfig("contexts: [{name: a}]"), &options);
+        let missing = ConnectionSettings::no_server_error(&kubeconfig("contexts: [{name: a}]"), &options);
         assert!(
             message_with_hint(&missing).ends_with("choose one with --context: a"),
             "{missing}"
@@ -479,7 +493,7 @@ users: [{name: u1, user: {token: t}}]
             files: vec![PathBuf::from("/x")],
             ..Kubeconfig::default()
         };
-        let missing = Settings::no_server_error(&nothing, &options);
+        let missing = ConnectionSettings::no_server_error(&nothing, &options);
         assert_eq!(missing.to_string(), "no kubeconfig was found: /x does not exist");
     }
 }

@@ -4,10 +4,10 @@
 //! copy of what was read is no loss.
 
 use super::error::DumpError;
-use super::stray_bytes::without_colours;
-use super::stream::{VersionTable, row_name};
+use super::stray_bytes::without_ansi_escapes;
+use super::stream::{NameVersionTableParser, node_name_if_table_row};
 use super::text_buffer::TextBuffer;
-use super::unpack::read_error;
+use super::unpack::dump_error_for_failed_read;
 
 /// How many of the last names are kept as candidates for a Node's name. Before its kubelet version, a Node also has the
 /// names of its owners, and perhaps a label `name`.
@@ -16,10 +16,10 @@ const MAX_NAMES: usize = 4;
 const LONGEST_NAME: usize = 253;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Clue {
-    /// A Node, with the names that may be its own.
+pub(super) enum NodeOrPodClue {
+    /// A Node in text that is not parsed, with the nearby values of `name`. One of them may be the Node's own name.
     Node(Vec<String>),
-    /// A Pod, with its namespace and name if the text has them.
+    /// A Pod in text that is not parsed, with its namespace and name if the text has them.
     Pod(Option<(String, String)>),
     /// A row of `kubectl get nodes`, with the name of its node.
     Row(String),
@@ -28,35 +28,36 @@ pub(super) enum Clue {
     VersionRow(String),
 }
 
-impl Clue {
+impl NodeOrPodClue {
     pub(super) const fn is_node_or_pod_object(&self) -> bool {
         matches!(self, Self::Node(_) | Self::Pod(_))
     }
 }
 
-/// Finds the clues that a text holds Nodes or Pods, piece by piece.
+/// Scans text that is not parsed, chunk by chunk, for signs of Nodes or Pods, such as a `kubeletVersion` key.
 #[derive(Default)]
 #[expect(
     clippy::struct_excessive_bools,
     reason = "each is a separate fact about the text"
 )]
-pub(super) struct ClueFinder {
-    /// The last values of `name` since the last `metadata`. `pod` is the first namespace and name since then.
+pub(super) struct NodeOrPodClueFinder {
+    /// The last values of `name` keys since the last `metadata` key. `pod` is the first namespace and name since then.
     names: Vec<String>,
     pod: Option<(String, String)>,
     /// Whether the last key was `containerStatuses`, and its value has not begun.
     awaits_item: bool,
-    /// Whether the last key was the `type` of Talos's status of a static pod, whose `id` is `NAMESPACE/NAME`.
+    /// Whether the last key was `type: StaticPodStatuses…`, as Talos prints for a static pod. The `id` that follows is
+    /// the pod's `NAMESPACE/NAME`.
     awaits_id: bool,
-    versions: VersionTable,
-    /// The last value of `apiVersion`. With the last `kind`, it decides `is_in_pod`: whether the last `metadata` is a
-    /// Pod's.
+    versions: NameVersionTableParser,
+    /// The value of the last `apiVersion` key. With the last `kind`, it shows whether the last `metadata` belongs to a
+    /// Pod.
     api_version: String,
     kind: String,
     is_in_pod: bool,
     is_template: bool,
-    /// Whether a Node or an observed Pod starts in the text. The clue of such an object is near its end, so it is
-    /// missing if the text was cut.
+    /// Whether the text has the beginning of a Node, or of a Pod that was read from a cluster. The keys that are
+    /// searched for are near the end of such an object, so a truncated text lacks them.
     pub(super) has_start: bool,
 }
 
@@ -66,75 +67,86 @@ fn may_have_node_or_pod_status_key(text: &[u8]) -> bool {
     contains_bytes(text, b"kubeletVersion") || contains_bytes(text, b"containerStatuses")
 }
 
-/// The clues of Nodes and Pods in a whole text.
-pub(super) fn find_node_and_pod_clues(text: &[u8]) -> Vec<Clue> {
+/// Finds the signs of Nodes and Pods in a whole text: `kubeletVersion`, `containerStatuses` and rows of node tables.
+pub(super) fn find_node_and_pod_clues(text: &[u8]) -> Vec<NodeOrPodClue> {
     if !may_have_node_or_pod_status_key(text) && !contains_bytes(text, b"Ready") {
         return Vec::new();
     }
-    ClueFinder::default().scan_piece(text)
+    NodeOrPodClueFinder::default().find_clues_in_next_chunk(text)
 }
 
 /// Whether a part of a document that may be broken has a Node or a Pod, or the start of one.
-pub(super) fn seems_to_hold_node_or_pod(text: &[u8]) -> bool {
-    let mut clues = ClueFinder {
+pub(super) fn seems_to_contain_node_or_pod(text: &[u8]) -> bool {
+    let mut clues = NodeOrPodClueFinder {
         is_template: contains_bytes(text, b"{{"),
-        ..ClueFinder::default()
+        ..NodeOrPodClueFinder::default()
     };
     let mut lines = text.split(|byte| *byte == b'\n');
     (may_have_node_or_pod_status_key(text) || contains_bytes(text, b"Node") || contains_bytes(text, b"Pod"))
-        && lines.any(|line| clues.scan_piece(line).iter().any(Clue::is_node_or_pod_object) || clues.has_start)
+        && lines.any(|line| {
+            clues
+                .find_clues_in_next_chunk(line)
+                .iter()
+                .any(NodeOrPodClue::is_node_or_pod_object)
+                || clues.has_start
+        })
 }
 
-impl ClueFinder {
-    /// Reads the text to its end, and calls `each` with every clue of a Node or a Pod.
-    pub(super) fn scan_rest(
+impl NodeOrPodClueFinder {
+    /// Reads the text to its end, and calls `on_clue` with every sign of a Node or a Pod, such as a `kubeletVersion` key.
+    pub(super) fn scan_to_end(
         &mut self,
         buffer: &mut TextBuffer<'_>,
-        mut each: impl FnMut(Clue) -> Result<(), DumpError>,
+        mut on_clue: impl FnMut(NodeOrPodClue) -> Result<(), DumpError>,
     ) -> Result<(), DumpError> {
         loop {
-            let has_more = buffer.read_more();
-            let rest = buffer.rest();
+            let has_more = buffer.read_more_if_any();
+            let rest = buffer.unconsumed_bytes();
             // A piece ends at a line break, or else at a comma, so that no key is split between two pieces.
             let last = memchr::memrchr(b'\n', rest).or_else(|| memchr::memrchr(b',', rest));
             let last = last.filter(|_| matches!(has_more, Ok(true)));
             let end = last.map_or(rest.len(), |last| last + 1);
-            self.scan_piece(&rest[..end])
+            self.find_clues_in_next_chunk(&rest[..end])
                 .into_iter()
-                .try_for_each(&mut each)?;
+                .try_for_each(&mut on_clue)?;
             buffer.consume(end);
-            if !has_more.map_err(|error| read_error(buffer, error))? {
+            if !has_more.map_err(|error| dump_error_for_failed_read(buffer, error))? {
                 return Ok(());
             }
         }
     }
 
-    /// The clues of Nodes and Pods in the next piece of the text.
-    pub(super) fn scan_piece(&mut self, text: &[u8]) -> Vec<Clue> {
+    /// Scans the next chunk of the text, and returns the signs of Nodes and Pods in it, such as a `kubeletVersion` key.
+    pub(super) fn find_clues_in_next_chunk(&mut self, text: &[u8]) -> Vec<NodeOrPodClue> {
         let mut found = Vec::new();
         self.is_template |= contains_bytes(text, b"{{");
         for raw in text.split(|byte| matches!(byte, b'\n' | b'\r')) {
-            if raw.is_empty() || is_log_entry(raw) {
+            if raw.is_empty() || is_log_entry_with_json(raw) {
                 continue;
             }
-            for line in without_quoting(raw).split(|byte| *byte == b'\n') {
+            for line in without_quotes_and_escapes(raw).split(|byte| *byte == b'\n') {
                 let line = line.trim_ascii();
                 if self.awaits_item && starts_yaml_list_item(line) {
                     self.awaits_item = false;
-                    found.push(Clue::Pod(self.pod.take()));
+                    found.push(NodeOrPodClue::Pod(self.pod.take()));
                 }
                 found.extend(
-                    keys_with_values(line).filter_map(|(key, value)| self.clue_from_member(key, value)),
+                    keys_with_values(line).filter_map(|(key, value)| self.feed_key_and_value(key, value)),
                 );
-                found.extend(row_name(line).map(Clue::Row));
-                found.extend(self.versions.name_in_next_line(line).map(Clue::VersionRow));
+                found.extend(node_name_if_table_row(line).map(NodeOrPodClue::Row));
+                found.extend(
+                    self.versions
+                        .feed_line_and_get_row_name(line)
+                        .map(NodeOrPodClue::VersionRow),
+                );
             }
         }
         found
     }
 
-    /// Processes a key and the rest of its line, and returns the clue if they complete one.
-    fn clue_from_member(&mut self, key: &[u8], value: &[u8]) -> Option<Clue> {
+    /// Processes a key and the rest of its line. Returns a Node or a Pod if the key shows one, as `kubeletVersion` and
+    /// `containerStatuses` do.
+    fn feed_key_and_value(&mut self, key: &[u8], value: &[u8]) -> Option<NodeOrPodClue> {
         self.awaits_item = false;
         let awaits_id = std::mem::take(&mut self.awaits_id);
         match key {
@@ -168,16 +180,18 @@ impl ClueFinder {
                     .split_once('/')
                     .map(|(namespace, name)| (namespace.to_owned(), name.to_owned()));
             }
-            b"kubeletVersion" if is_version(value) => {
-                return Some(Clue::Node(std::mem::take(&mut self.names)));
+            b"kubeletVersion" if starts_with_version_number(value) => {
+                return Some(NodeOrPodClue::Node(std::mem::take(&mut self.names)));
             }
             b"containerStatuses" => match value {
                 [] => self.awaits_item = true,
                 // YAML that was cut after this key has `null` as the value.
                 _ if self.pod.is_some() && first_word(value) == "null" => {
-                    return Some(Clue::Pod(self.pod.take()));
+                    return Some(NodeOrPodClue::Pod(self.pod.take()));
                 }
-                [b'[', items @ ..] if !items.starts_with(b"]") => return Some(Clue::Pod(self.pod.take())),
+                [b'[', items @ ..] if !items.starts_with(b"]") => {
+                    return Some(NodeOrPodClue::Pod(self.pod.take()));
+                }
                 _ => {}
             },
             _ => {}
@@ -186,12 +200,12 @@ impl ClueFinder {
     }
 }
 
-fn contains_bytes(text: &[u8], part: &[u8]) -> bool {
-    memchr::memmem::find(text, part).is_some()
+fn contains_bytes(text: &[u8], needle: &[u8]) -> bool {
+    memchr::memmem::find(text, needle).is_some()
 }
 
 /// Whether a line is an entry of a log that quotes JSON, as a kubelet's does with each status that it fails to write.
-fn is_log_entry(line: &[u8]) -> bool {
+fn is_log_entry_with_json(line: &[u8]) -> bool {
     let head = &line[..line.len().min(32)];
     if head.starts_with(b"{") {
         return head.starts_with(b"{\"level\":") || head.starts_with(b"{\"ts\":");
@@ -202,8 +216,8 @@ fn is_log_entry(line: &[u8]) -> bool {
 }
 
 /// A line without quotation marks of any kind, escapes, colours and the zeros of UTF-16.
-fn without_quoting(line: &[u8]) -> Vec<u8> {
-    let line = without_colours(line);
+fn without_quotes_and_escapes(line: &[u8]) -> Vec<u8> {
+    let line = without_ansi_escapes(line);
     let (mut rest, mut plain) = (&line[..], Vec::with_capacity(line.len()));
     while let Some(first) = rest.first() {
         let (length, byte) = match rest {
@@ -221,8 +235,8 @@ fn without_quoting(line: &[u8]) -> Vec<u8> {
     plain
 }
 
-/// The keys of a line, each with the rest of the line. A label such as `node.info/kubeletVersion` is another key, and
-/// so is a field of `managedFields`.
+/// Each word before a colon in a line, with the text after that colon. A label such as `node.info/kubeletVersion` stays
+/// one key, and the `f:` keys of `managedFields` are left out.
 fn keys_with_values(line: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
     memchr::memchr_iter(b':', line).filter_map(|colon| {
         let before = line[..colon].trim_ascii_end();
@@ -239,7 +253,7 @@ fn first_word(value: &[u8]) -> String {
     String::from_utf8_lossy(words.next().unwrap_or_default()).into_owned()
 }
 
-fn is_version(value: &[u8]) -> bool {
+fn starts_with_version_number(value: &[u8]) -> bool {
     let numbers = value.strip_prefix(b"v").unwrap_or(value);
     matches!(numbers, [b'0'..=b'9', b'.', b'0'..=b'9', ..])
 }
@@ -274,11 +288,11 @@ mod tests {
         ] {
             assert_eq!(
                 find_node_and_pod_clues(text.as_bytes()),
-                [Clue::Node(vec!["a".to_owned()])],
+                [NodeOrPodClue::Node(vec!["a".to_owned()])],
                 "{text}"
             );
         }
-        let pod = [Clue::Pod(Some(("n".to_owned(), "p".to_owned())))];
+        let pod = [NodeOrPodClue::Pod(Some(("n".to_owned(), "p".to_owned())))];
         for list in ["containerStatuses: [{}]", "containerStatuses:\n- name: c"] {
             let text = format!("metadata: {{name: p, namespace: n}}\nenv: [{{name: x}}]\n{list}");
             assert_eq!(find_node_and_pod_clues(text.as_bytes()), pod, "{text}");

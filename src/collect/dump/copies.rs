@@ -6,8 +6,8 @@ use std::hash::{BuildHasher, RandomState};
 
 use foldhash::HashMap;
 
-use super::error::{At, DumpError, Escaped};
-use super::uids::{Contradictions, full_name};
+use super::error::{DumpError, Escaped, InputPosition};
+use super::uids::{UidConflicts, kind_namespace_name_path};
 use crate::collect::location::Location;
 use crate::inventory::extras::Controller;
 use crate::inventory::observed::{Meta, ObservedLease, ObservedNode, ObservedOperator, ObservedPod};
@@ -38,7 +38,7 @@ named!(
     ControlNode
 );
 
-/// A controller of k0s, with the metadata that shows which of its copies is newest.
+/// A k0s `ControlNode`, with the metadata that shows which copy is the newest if the input has it more than once.
 #[derive(Debug, PartialEq)]
 pub(super) struct ControlNode {
     pub(super) meta: Meta,
@@ -46,46 +46,47 @@ pub(super) struct ControlNode {
 }
 
 enum NewestCopy {
-    /// The newest copy is kept, at this index of `Copies::objects`.
+    /// The object's newest copy is stored, at this index of `DeduplicatedObjects::objects`.
     Kept(usize),
-    /// The newest copy is an object that is not kept. The fields are its resourceVersion and its place.
-    PassedOver(Option<u64>, At),
+    /// The object's newest copy is not stored, because it is deleted or irrelevant. The fields are its resourceVersion
+    /// and its position in the input.
+    PassedOver(Option<u64>, InputPosition),
 }
 
-pub(super) struct Copies<T> {
+pub(super) struct DeduplicatedObjects<T> {
     kind: &'static str,
     hashes: RandomState,
-    /// The newest copy of each object, by the hash of its namespace and name. Only the kept objects store the names
-    /// themselves.
+    /// Which copy of each object is the newest in the input, by the hash of the object's namespace and name. The names
+    /// themselves are stored only for objects that are not ignored.
     known: HashMap<u64, NewestCopy>,
-    objects: Vec<Option<(T, At)>>,
-    contradictions: Contradictions,
+    objects: Vec<Option<(T, InputPosition)>>,
+    contradictions: UidConflicts,
     /// How many objects appeared again with another resourceVersion, and the name of the first such object.
     repeated: Option<(usize, String)>,
 }
 
-impl<T: Named> Copies<T> {
-    pub(super) fn new(kind: &'static str) -> Self {
+impl<T: Named> DeduplicatedObjects<T> {
+    pub(super) fn new(lowercase_kind: &'static str) -> Self {
         Self {
-            kind,
+            kind: lowercase_kind,
             hashes: RandomState::new(),
             known: HashMap::default(),
             objects: Vec::new(),
-            contradictions: Contradictions::default(),
+            contradictions: UidConflicts::default(),
             repeated: None,
         }
     }
 
-    pub(super) fn len(&self) -> usize {
+    pub(super) fn stored_count(&self) -> usize {
         self.objects.len()
     }
 
-    /// How many names were seen, also of objects that are not kept.
-    pub(super) fn name_count(&self) -> usize {
+    /// How many distinct objects the input had, including those that are ignored and not stored.
+    pub(super) fn count_including_ignored(&self) -> usize {
         self.known.len()
     }
 
-    pub(super) fn has_seen(&self, namespace: Option<&str>, name: &str) -> bool {
+    pub(super) fn contains_even_if_ignored(&self, namespace: Option<&str>, name: &str) -> bool {
         self.known.contains_key(&self.hashes.hash_one((namespace, name)))
     }
 
@@ -96,22 +97,22 @@ impl<T: Named> Copies<T> {
         }
     }
 
-    pub(super) fn iter(&self) -> impl Iterator<Item = &(T, At)> {
+    pub(super) fn iter(&self) -> impl Iterator<Item = &(T, InputPosition)> {
         self.objects.iter().flatten()
     }
 
-    fn name_hash(&self, meta: &Meta) -> u64 {
+    fn hash_of_namespace_and_name(&self, meta: &Meta) -> u64 {
         self.hashes
             .hash_one((meta.namespace.as_deref(), meta.name.as_str()))
     }
 
-    fn full_name_of(&self, meta: &Meta) -> String {
-        full_name(self.kind, meta.namespace.as_deref(), &meta.name)
+    fn kind_namespace_and_name(&self, meta: &Meta) -> String {
+        kind_namespace_name_path(self.kind, meta.namespace.as_deref(), &meta.name)
     }
 
     /// Adds an object. If a copy of it was added before, the newer of the two is kept.
-    pub(super) fn add(&mut self, object: T, at: At) -> Result<(), DumpError> {
-        let key = self.name_hash(object.meta());
+    pub(super) fn add(&mut self, object: T, at: InputPosition) -> Result<(), DumpError> {
+        let key = self.hash_of_namespace_and_name(object.meta());
         let index = match self.known.get(&key) {
             None => {
                 self.store_as_newest_copy(key, object, at);
@@ -120,7 +121,10 @@ impl<T: Named> Copies<T> {
             Some(NewestCopy::PassedOver(version, first)) => {
                 // The earlier copy was ignored and this copy is not, so they differ: only one of them may be a
                 // component's pod.
-                match compare_second_version_to_first(*version, numeric_resource_version(object.meta())) {
+                match compare_second_resource_version_to_first(
+                    *version,
+                    numeric_resource_version(object.meta()),
+                ) {
                     Some(Ordering::Greater) => {
                         self.count_duplicate_copy(object.meta());
                         self.store_as_newest_copy(key, object, at);
@@ -132,7 +136,7 @@ impl<T: Named> Copies<T> {
                     }
                     Some(Ordering::Equal) | None => {
                         return Err(DumpError::Ambiguous {
-                            object: self.full_name_of(object.meta()),
+                            object: self.kind_namespace_and_name(object.meta()),
                             first: first.clone(),
                             second: at,
                         });
@@ -148,12 +152,14 @@ impl<T: Named> Copies<T> {
         let (old, new) = (first.meta(), object.meta());
         self.contradictions
             .record_if_uids_differ(self.kind, (old, first_at), (new, &at));
-        let order =
-            compare_second_version_to_first(numeric_resource_version(old), numeric_resource_version(new));
+        let order = compare_second_resource_version_to_first(
+            numeric_resource_version(old),
+            numeric_resource_version(new),
+        );
         match order {
             Some(Ordering::Equal) | None => {
-                if differ_beyond_version_and_uid(first, object) {
-                    let label = full_name(self.kind, old.namespace.as_deref(), &old.name);
+                if differ_beyond_resource_version_and_uid(first, object) {
+                    let label = kind_namespace_name_path(self.kind, old.namespace.as_deref(), &old.name);
                     return Err(DumpError::Ambiguous {
                         object: label,
                         first: first_at.clone(),
@@ -171,16 +177,16 @@ impl<T: Named> Copies<T> {
         Ok(())
     }
 
-    /// Remembers an object that is not kept, because another copy of it may appear.
-    pub(super) fn add_ignored(&mut self, meta: &Meta, at: At) -> Result<(), DumpError> {
-        let key = self.name_hash(meta);
+    /// Records the resourceVersion of a deleted or irrelevant object, so that an older copy of it in the input is not used.
+    pub(super) fn add_ignored_copy(&mut self, meta: &Meta, at: InputPosition) -> Result<(), DumpError> {
+        let key = self.hash_of_namespace_and_name(meta);
         let version = numeric_resource_version(meta);
         match self.known.get_mut(&key) {
             None => {
                 self.known.insert(key, NewestCopy::PassedOver(version, at));
             }
             Some(NewestCopy::PassedOver(known, first)) => {
-                if compare_second_version_to_first(*known, version) == Some(Ordering::Greater) {
+                if compare_second_resource_version_to_first(*known, version) == Some(Ordering::Greater) {
                     (*known, *first) = (version, at);
                 }
             }
@@ -189,7 +195,10 @@ impl<T: Named> Copies<T> {
                 let Some((first, first_at)) = &self.objects[index] else {
                     return Ok(());
                 };
-                match compare_second_version_to_first(numeric_resource_version(first.meta()), version) {
+                match compare_second_resource_version_to_first(
+                    numeric_resource_version(first.meta()),
+                    version,
+                ) {
                     Some(Ordering::Greater) => {
                         self.count_duplicate_copy(meta);
                         self.objects[index] = None;
@@ -198,7 +207,7 @@ impl<T: Named> Copies<T> {
                     Some(Ordering::Less) => self.count_duplicate_copy(meta),
                     Some(Ordering::Equal) | None => {
                         return Err(DumpError::Ambiguous {
-                            object: self.full_name_of(meta),
+                            object: self.kind_namespace_and_name(meta),
                             first: first_at.clone(),
                             second: at,
                         });
@@ -209,16 +218,19 @@ impl<T: Named> Copies<T> {
         Ok(())
     }
 
-    fn store_as_newest_copy(&mut self, name_hash: u64, object: T, at: At) {
+    fn store_as_newest_copy(&mut self, name_hash: u64, object: T, at: InputPosition) {
         self.known.insert(name_hash, NewestCopy::Kept(self.objects.len()));
         self.objects.push(Some((object, at)));
     }
 
     fn count_duplicate_copy(&mut self, meta: &Meta) {
         let kind = self.kind;
-        let (count, _) = self
-            .repeated
-            .get_or_insert_with(|| (0, full_name(kind, meta.namespace.as_deref(), &meta.name)));
+        let (count, _) = self.repeated.get_or_insert_with(|| {
+            (
+                0,
+                kind_namespace_name_path(kind, meta.namespace.as_deref(), &meta.name),
+            )
+        });
         *count += 1;
     }
 
@@ -236,21 +248,20 @@ impl<T: Named> Copies<T> {
     }
 
     /// Returns an error if two objects have the same name and different uids.
-    pub(super) fn check_uids(&self) -> Result<(), DumpError> {
+    pub(super) fn reject_conflicting_uids(&self) -> Result<(), DumpError> {
         let kept = self.objects.iter().flatten();
         self.contradictions
-            .reject_contradictions(&kept.map(|(object, _)| object.meta()))
+            .fail_on_first_conflict(&kept.map(|(object, _)| object.meta()))
     }
 
     /// Where each object is in its file.
     pub(super) fn locations(&self) -> impl Iterator<Item = Location> {
-        self.objects
-            .iter()
-            .flatten()
-            .map(|(object, at)| Location::new(self.full_name_of(object.meta()), &*at.file, at.line))
+        self.objects.iter().flatten().map(|(object, at)| {
+            Location::new(self.kind_namespace_and_name(object.meta()), &*at.file, at.line)
+        })
     }
 
-    pub(super) fn into_objects(self) -> Vec<T> {
+    pub(super) fn into_sorted_objects(self) -> Vec<T> {
         // Unlike `flatten`, this reuses the memory of the list.
         let mut objects: Vec<T> = self.objects.into_iter().filter_map(|it| Some(it?.0)).collect();
         objects.sort_unstable_by(|a, b| {
@@ -261,8 +272,8 @@ impl<T: Named> Copies<T> {
     }
 }
 
-/// Whether two copies differ in more than their resourceVersion and uid.
-fn differ_beyond_version_and_uid<T: Named>(first: &T, mut second: T) -> bool {
+/// Whether two copies of an object differ in more than their resourceVersion and uid.
+fn differ_beyond_resource_version_and_uid<T: Named>(first: &T, mut second: T) -> bool {
     let old = first.meta();
     let (version, uid) = (old.resource_version.clone(), old.uid.clone());
     let meta = second.meta_mut();
@@ -276,7 +287,7 @@ fn numeric_resource_version(meta: &Meta) -> Option<u64> {
 }
 
 /// How the second resourceVersion compares with the first, if both are known.
-fn compare_second_version_to_first(first: Option<u64>, second: Option<u64>) -> Option<Ordering> {
+fn compare_second_resource_version_to_first(first: Option<u64>, second: Option<u64>) -> Option<Ordering> {
     Some(second?.cmp(&first?))
 }
 
@@ -286,8 +297,8 @@ mod tests {
 
     const UID: &str = "11111111-2222-3333-4444-555555555555";
 
-    fn at(line: u64) -> At {
-        At {
+    fn at(line: u64) -> InputPosition {
+        InputPosition {
             file: "f".into(),
             line,
             column: 1,
@@ -308,14 +319,14 @@ mod tests {
     }
 
     fn kept_versions_and_warning(nodes: &[ObservedNode]) -> Result<(Vec<String>, bool), String> {
-        let mut once = Copies::new("node");
+        let mut once = DeduplicatedObjects::new("node");
         for (line, node) in (1..).zip(nodes) {
             once.add(node.clone(), at(line))
                 .map_err(|error| error.to_string())?;
         }
         let warned = once.duplicates_warning().is_some();
         let versions = once
-            .into_objects()
+            .into_sorted_objects()
             .into_iter()
             .filter_map(|node| node.kubelet_version);
         Ok((versions.collect(), warned))

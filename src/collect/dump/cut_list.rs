@@ -2,30 +2,30 @@
 
 use super::error::DumpError;
 
-/// How many bytes at the start of a text are examined: enough for the members of a list, and for the first members of its
-/// first item.
+/// How many bytes at the start of a truncated file are examined to tell what it lists: enough for the top-level fields
+/// of a list, and for the first fields of its first item.
 pub(super) const HEAD: usize = 4096;
 
-/// Whether a text with this start and this error was cut, and may have held Nodes or Pods.
-pub(super) fn may_have_lost_objects(head: &[u8], error: &DumpError) -> bool {
+/// Whether a file was truncated and may have listed Nodes or Pods, given its first bytes and the error from parsing it.
+pub(super) fn may_be_truncated_node_or_pod_list(file_start: &[u8], error: &DumpError) -> bool {
     let is_cut = match error {
         DumpError::Cut { .. } => true,
         // In YAML, half a key is a mistake in the last line.
         DumpError::Syntax { at, .. } => {
-            head.len() < HEAD && at.line > memchr::memchr_iter(b'\n', head).count() as u64
+            file_start.len() < HEAD && at.line > memchr::memchr_iter(b'\n', file_start).count() as u64
         }
         _ => false,
     };
-    is_cut && may_hold_objects(head)
+    is_cut && may_start_node_or_pod_list(file_start)
 }
 
-/// Whether this start of a JSON or YAML text is that of a list which has not shown yet that its items are neither Nodes
-/// nor Pods.
-fn may_hold_objects(head: &[u8]) -> bool {
+/// Whether these first bytes of a JSON or YAML file may begin a list of Nodes or Pods: they begin a list, and show no
+/// other kind.
+fn may_start_node_or_pod_list(file_start: &[u8]) -> bool {
     let is_of_word = |byte: &u8| byte.is_ascii_alphanumeric() || b"./-".contains(byte);
     // The last word may be cut.
-    let whole = head.iter().rposition(|byte| !is_of_word(byte)).unwrap_or(0);
-    let words = head[..whole].split(|byte| !is_of_word(byte));
+    let whole = file_start.iter().rposition(|byte| !is_of_word(byte)).unwrap_or(0);
+    let words = file_start[..whole].split(|byte| !is_of_word(byte));
     let mut words = words.filter(|word| word.iter().any(u8::is_ascii_alphanumeric));
     let (mut is_typed, mut is_list, mut is_in_item, mut is_nested) = (false, false, false, false);
     while let Some(key) = words.next() {
@@ -47,5 +47,5 @@ fn may_hold_objects(head: &[u8]) -> bool {
             _ => return false,
         }
     }
-    is_list && head.len() < HEAD
+    is_list && file_start.len() < HEAD
 }

@@ -7,19 +7,19 @@ use std::sync::Arc;
 use crate::inventory::read_gap::FilePlace;
 use crate::text::{truncated, visible};
 
-/// A place in the input.
+/// A file, line and column in the input.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct At {
-    /// The file as it was named; for a member of an archive, after the name of the archive.
+pub struct InputPosition {
+    /// The file's path as the user gave it; `ARCHIVE:PATH` for a file in an archive.
     pub file: Arc<str>,
     pub line: u64,
     /// The column in bytes, from 1.
     pub column: u64,
 }
 
-impl At {
+impl InputPosition {
     /// The start of a file.
-    pub(super) fn start(file: &str) -> Self {
+    pub(super) fn start_of_file(file: &str) -> Self {
         Self {
             file: file.into(),
             line: 1,
@@ -27,8 +27,8 @@ impl At {
         }
     }
 
-    /// This place in the form that a gap stores.
-    pub(super) fn place(&self) -> FilePlace {
+    /// Converts this position to the serializable form in which missing data is reported.
+    pub(super) fn to_file_place(&self) -> FilePlace {
         let Self { file, line, column } = self;
         FilePlace {
             file: file.to_string(),
@@ -38,13 +38,13 @@ impl At {
     }
 }
 
-impl fmt::Display for At {
+impl fmt::Display for InputPosition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}:{}", Escaped(&self.file), self.line, self.column)
     }
 }
 
-/// Shows a text from outside with its control characters escaped.
+/// Displays untrusted text, such as a file name, shortened and with its control characters escaped.
 pub(super) struct Escaped<'a>(pub(super) &'a str);
 
 /// An error shows at most this many characters of a text from the input: no real name is longer, but a file may contain
@@ -66,8 +66,9 @@ impl fmt::Display for Notes<'_> {
     }
 }
 
-/// The words " after line N" for an error message. Empty for line 0, which means that reading failed outside a text.
-fn after_line_suffix(line: u64) -> String {
+/// The words " after line N" for an error message. Empty for line 0, which means that the failure was in an archive and
+/// not at a line of a file.
+fn format_after_line_suffix(line: u64) -> String {
     match line {
         0 => String::new(),
         line => format!(" after line {line}"),
@@ -80,7 +81,7 @@ pub enum DumpError {
     #[error("{} cannot be read", Escaped(file))]
     Unreadable { file: String, source: io::Error },
     /// Reading or decompressing failed in the middle of the file.
-    #[error("{} stops being readable{}", Escaped(file), after_line_suffix(*line))]
+    #[error("{} stops being readable{}", Escaped(file), format_after_line_suffix(*line))]
     Broken {
         file: String,
         line: u64,
@@ -103,28 +104,28 @@ pub enum DumpError {
         "{at}: expected Kubernetes objects as JSON or YAML (kubectl get nodes,pods -A -o json), found {found}"
     )]
     NotObjects {
-        at: At,
+        at: InputPosition,
         /// A description of what the file contains instead of objects.
         found: &'static str,
     },
     /// JSON or YAML with a syntax error.
     #[error("{at}: expected {expected}, found {found}")]
     Syntax {
-        at: At,
+        at: InputPosition,
         /// What would be valid at this place.
         expected: String,
         found: String,
     },
-    /// The text ends in the middle of something.
+    /// The file is truncated: it ends inside an object, a list, logs or compressed data.
     #[error("{at}: the file ends inside {inside}: it was cut, take the dump again")]
     Cut {
-        at: At,
-        /// The thing in which the text ends, such as "an object".
+        at: InputPosition,
+        /// What the end of the file interrupts, as words for the message, such as "an object".
         inside: String,
     },
     /// An object larger than a cluster can store.
     #[error("{at}: one object of more than {limit} MiB: too large for a Kubernetes object")]
-    TooLarge { at: At, limit: usize },
+    TooLarge { at: InputPosition, limit: usize },
     /// An archive that unpacks to far more than its own size, and has too few Nodes and Pods to account for that.
     #[error(
         "{} unpacks without end (more than {ratio} times its size, with few Nodes and Pods or none): if it is a \
@@ -154,8 +155,8 @@ pub enum DumpError {
     Ambiguous {
         /// The kind and name of the object, such as `node/NAME`.
         object: String,
-        first: At,
-        second: At,
+        first: InputPosition,
+        second: InputPosition,
     },
     /// Two objects with the same name and different uids.
     #[error(
@@ -166,8 +167,8 @@ pub enum DumpError {
     TwoObjects {
         /// The kind and name of the object, such as `node/NAME`.
         object: String,
-        first: At,
-        second: At,
+        first: InputPosition,
+        second: InputPosition,
     },
     /// Objects of two clusters.
     #[error(
@@ -180,14 +181,17 @@ pub enum DumpError {
         first: String,
         /// The uid, version or directory that identifies the second cluster.
         second: String,
-        /// The files of the first cluster.
+        /// The file or directory of the first cluster, which the message suggests checking alone.
         alone_first: String,
-        /// The files of the other cluster.
+        /// The file or directory of the second cluster, which the message suggests checking alone.
         alone_second: String,
     },
-    /// Two files of `kubectl skew save`.
+    /// The input has two different files that `kubectl skew save` wrote.
     #[error("the input holds two files of kubectl skew save ({first} and {second}): give each alone")]
-    TwoSnapshots { first: At, second: At },
+    TwoSnapshots {
+        first: InputPosition,
+        second: InputPosition,
+    },
     /// More objects than fit into `limit` MiB, the value of `--max-memory`.
     #[error(
         "the input holds more objects than fit into {limit} MiB ({nodes} Nodes and {pods} control-plane or kube-proxy \
@@ -202,14 +206,15 @@ pub enum DumpError {
     )]
     NoObjects {
         files: String,
-        /// The warnings before the error.
+        /// The warnings that were collected before this error. They are appended to its message.
         notes: Vec<String>,
     },
 }
 
 impl DumpError {
-    /// Whether the error is about the content of one text, and not about reading it or about all texts together.
-    pub(super) fn is_content_error(&self) -> bool {
+    /// Whether the error is about the content of one file, such as bad syntax, and not about I/O or a conflict between
+    /// files.
+    pub(super) fn is_about_file_content(&self) -> bool {
         matches!(
             self,
             Self::Syntax { .. } | Self::Cut { .. } | Self::TooLarge { .. } | Self::NotObjects { .. }

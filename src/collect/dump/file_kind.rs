@@ -5,11 +5,12 @@ use std::path::Path;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum FileKind {
-    /// JSON or YAML. A syntax error in it is reported as an error once it has contained a Node or a Pod.
+    /// A JSON or YAML file. A syntax error in it fails the run if the file has a Node or a Pod; otherwise the file is
+    /// skipped.
     Manifest,
-    /// Plain text. It is read only for the server's version.
+    /// A plain text file, such as `version.txt`. No objects are read from it, only the server's version.
     Text,
-    /// A document, a program or the like. It is not read.
+    /// Documentation, source code or the like. It is not parsed for objects.
     Other,
     /// A log. It is not even opened, because a container may log anything, also objects.
     Log,
@@ -17,20 +18,20 @@ pub(super) enum FileKind {
     Unknown,
 }
 
-/// Endings of files that contain no objects of a cluster: documents, programs, templates, settings, data.
+/// The extensions of files that contain no Kubernetes objects: documentation, source code, templates, settings, data.
 const OTHER_ENDINGS: &str = "adoc asciidoc awk bat bash c cc cert cfg conf cpp crt cs css csv cue db diff dockerfile env erb exe gif \
     go gotmpl gradle graphql groovy h hcl htm html ico ini ipynb j2 java jinja jinja2 jpeg jpg js jsonnet \
     jsx key kt libsonnet lock lua markdown md mk mod patch pem pdf php pl png prom proto properties ps1 \
     py rb rego rs rst scala service sh sql sum svg swift tf tfvars tmpl toml tpl ts tsx xml";
 
-/// The names without an ending of files that contain no objects of a cluster, such as `README` and `Makefile`.
+/// The names of files that have no extension and contain no Kubernetes objects, such as `README` and `Makefile`.
 const OTHER_NAMES: &str = "changelog codeowners containerfile contributing copying dockerfile jenkinsfile license makefile notice \
     owners readme";
 
 /// The name of a file without its directories and its archive, in lower case.
-pub(super) fn base_name(name: &str) -> String {
-    let base = name.rsplit(['/', '\\', ':']).next();
-    base.unwrap_or(name).to_ascii_lowercase()
+pub(super) fn lowercase_base_name(path: &str) -> String {
+    let base = path.rsplit(['/', '\\', ':']).next();
+    base.unwrap_or(path).to_ascii_lowercase()
 }
 
 /// Whether macOS has added the file, for the attributes of another file or of a folder.
@@ -41,32 +42,35 @@ pub(super) fn is_macos_metadata(name: &str) -> bool {
         || name.split(['/', '\\', ':']).any(|part| part == "__MACOSX")
 }
 
-/// Whether the name begins with the word `nodes` or `pods`. Other texts, such as `failed-pods.txt`, are often empty.
-pub(super) fn begins_with_nodes_or_pods(name: &str) -> bool {
-    let base = base_name(name);
+/// Whether a file's name begins with the word `nodes` or `pods`. If such a file is empty, a command probably failed;
+/// files with names such as `failed-pods.txt` are often empty.
+pub(super) fn file_name_begins_with_nodes_or_pods(path: &str) -> bool {
+    let base = lowercase_base_name(path);
     let mut words = base.split(|c: char| !c.is_ascii_alphabetic());
     matches!(words.find(|word| !word.is_empty()), Some("nodes" | "pods"))
 }
 
 /// Whether the path is a JSON or YAML file directly in `core/nodes`, where a must-gather has one for each Node.
-pub(super) fn is_must_gather_node_file(name: &str) -> bool {
-    let folders = name.rsplit(['/', '\\', ':']).skip(1).take(2);
-    folders.eq(["nodes", "core"]) && FileKind::of(name) == FileKind::Manifest
+pub(super) fn is_must_gather_node_file(path: &str) -> bool {
+    let folders = path.rsplit(['/', '\\', ':']).skip(1).take(2);
+    folders.eq(["nodes", "core"]) && FileKind::from_file_name(path) == FileKind::Manifest
 }
 
 /// Whether the path is a JSON or YAML file directly in a folder `nodes` at the top of this input, as a script writes one
 /// for each Node. Deeper in a bundle, such a folder is about something else.
-pub(super) fn is_in_top_level_nodes_folder(name: &str, input: &str) -> bool {
+pub(super) fn is_in_top_level_nodes_folder(file_path: &str, input_path: &str) -> bool {
     let parts = |path| str::split(path, ['/', '\\', ':']).filter(|part| !matches!(*part, "" | "."));
-    let is_below = name
-        .strip_prefix(input)
+    let is_below = file_path
+        .strip_prefix(input_path)
         .is_some_and(|below| parts(below).count() <= 2);
-    is_below && parts(name).nth_back(1) == Some("nodes") && FileKind::of(name) == FileKind::Manifest
+    is_below
+        && parts(file_path).nth_back(1) == Some("nodes")
+        && FileKind::from_file_name(file_path) == FileKind::Manifest
 }
 
 /// Whether the name of a file says that it holds Nodes or Pods, and not something about them or another resource.
-pub(super) fn is_named_for_nodes_or_pods(name: &str) -> bool {
-    let base = base_name(name);
+pub(super) fn file_name_suggests_nodes_or_pods(path: &str) -> bool {
+    let base = lowercase_base_name(path);
     let has = |wanted: &str| {
         let mut words = base.split(|c: char| !c.is_ascii_alphabetic());
         words.any(|word| is_one_of(wanted, word))
@@ -77,14 +81,14 @@ pub(super) fn is_named_for_nodes_or_pods(name: &str) -> bool {
     let has_group = labels.any(|label| is_one_of("io com org net dev cloud sh", label));
     // Support bundles have `nodes-errors.json`, which holds `null` if all was read.
     let is_about_them =
-        has("errors err stderr") || matches!(FileKind::of(name), FileKind::Other | FileKind::Log);
-    has("nodes pods") && !has_group && !is_about_them || is_must_gather_node_file(name)
+        has("errors err stderr") || matches!(FileKind::from_file_name(path), FileKind::Other | FileKind::Log);
+    has("nodes pods") && !has_group && !is_about_them || is_must_gather_node_file(path)
 }
 
 /// The endings of compressed files.
 const COMPRESSION_ENDINGS: [&str; 4] = [".gz", ".xz", ".zst", ".bz2"];
 
-fn without_compression_ending(name: &str) -> &str {
+fn without_compression_extension(name: &str) -> &str {
     let unpacked = COMPRESSION_ENDINGS
         .iter()
         .find_map(|ending| name.strip_suffix(ending));
@@ -94,7 +98,7 @@ fn without_compression_ending(name: &str) -> &str {
 /// Whether this is an auxiliary file that a support bundle tool writes beside its lists of Nodes and Pods. Such a file
 /// may be empty or cut, or show the cluster at another time, so it counts as a log. `path` begins inside an archive, or
 /// a directory that `-f` names.
-pub(super) fn is_auxiliary_bundle_file(path: &str) -> bool {
+pub(super) fn is_auxiliary_support_bundle_file(path: &str) -> bool {
     let parts: Vec<&str> = path.split(['/', '\\']).collect();
     let is_rotation = |c: char| c.is_ascii_digit() || matches!(c, '.' | '-');
     match parts[..] {
@@ -107,20 +111,20 @@ pub(super) fn is_auxiliary_bundle_file(path: &str) -> bool {
         // Longhorn and EKS Anywhere: the logs of a host, also as `syslog.2.gz` or `messages-20260301`.
         [.., file] => is_one_of(
             "syslog messages",
-            without_compression_ending(file).trim_end_matches(is_rotation),
+            without_compression_extension(file).trim_end_matches(is_rotation),
         ),
         [] => false,
     }
 }
 
 impl FileKind {
-    /// The kind of a file by its name; a compression ending is ignored.
-    pub(super) fn of(name: &str) -> Self {
+    /// The kind of a file by its name. A compression extension such as `.gz` is ignored.
+    pub(super) fn from_file_name(name: &str) -> Self {
         if is_macos_metadata(name) {
             return Self::Other;
         }
-        let name = base_name(name);
-        let name = without_compression_ending(&name);
+        let name = lowercase_base_name(name);
+        let name = without_compression_extension(&name);
         let Some(extension) = Path::new(name)
             .extension()
             .and_then(|extension| extension.to_str())
@@ -166,7 +170,7 @@ mod tests {
             ("nodes", FileKind::Unknown),
             ("nodes.2026-03-01", FileKind::Unknown),
         ] {
-            assert_eq!(FileKind::of(name), kind, "{name}");
+            assert_eq!(FileKind::from_file_name(name), kind, "{name}");
         }
     }
 }

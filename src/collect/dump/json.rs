@@ -9,54 +9,54 @@ use serde::de::IgnoredAny;
 use serde_json::Deserializer;
 
 use super::error::DumpError;
-use super::objects::{ObjectCollector, PendingItems, TypeMeta};
+use super::objects::{EnclosingList, ObjectCollector, PendingItems};
 use super::stray_bytes;
 use super::text_buffer::TextBuffer;
 use crate::collect::json_error::{describe_json_error, message_without_position};
 use crate::collect::save::{MEMBER, Saved};
-use crate::collect::wire::json::ListHead;
-use crate::collect::wire::parts::Parts;
+use crate::collect::wire::json::ListKindAndMetadata;
+use crate::collect::wire::parts::TopLevelJsonFields;
 
 /// The largest object that is accepted, in MiB. etcd stores about 2 MiB.
 pub(super) const MAX_OBJECT: usize = 8;
-/// The deepest nesting of lists and arrays.
+/// The deepest accepted nesting of Kubernetes lists and JSON arrays inside each other.
 const MAX_LEVELS: usize = 8;
 
 const SERVER_VERSION: &str = "serverVersion";
 const BUNDLE_VERSION: &str = "bundleVersion";
 const KUBERNETES_VERSION: &str = "kubernetesVersion";
 
-/// Reads documents from a buffer into a collector.
-pub(super) struct Documents<'w, 'r, 'g, 'q> {
+/// Reads JSON documents from a text buffer, and passes their Kubernetes objects to the [`ObjectCollector`].
+pub(super) struct JsonDocumentReader<'w, 'r, 'g, 'q> {
     pub(super) buffer: &'w mut TextBuffer<'r>,
     pub(super) objects: &'g mut ObjectCollector<'q>,
 }
 
-/// The members of a list other than its items, as far as they were read.
+/// The top-level fields of a Kubernetes list other than `items`, as far as they were read.
 #[derive(Default)]
-struct ListSoFar {
+struct ListMembersSoFar {
     /// The JSON text of the list's `kind`, `apiVersion` and `metadata`, without the braces around them.
     head: String,
     saved: Option<Saved>,
     keys: Vec<String>,
 }
 
-impl Documents<'_, '_, '_, '_> {
+impl JsonDocumentReader<'_, '_, '_, '_> {
     /// Reads only the document that starts at the buffer's first byte.
     pub(super) fn read_document(&mut self) -> Result<(), DumpError> {
-        self.read_element(None, &mut PendingItems::default(), 0)
+        self.read_document_or_array_element(None, &mut PendingItems::default(), 0)
     }
 
-    fn syntax_error_at(&self, at: usize, expected: &str) -> DumpError {
-        unexpected_text_error(self.buffer, at, expected)
+    fn syntax_error_at(&self, offset: usize, expected: &str) -> DumpError {
+        unexpected_text_error(self.buffer, offset, expected)
     }
 
-    /// Converts an error of `serde_json` to a syntax error with its place. `at` is the offset at which decoding began.
-    fn error_from_decoder(&self, at: usize, error: &serde_json::Error) -> DumpError {
-        let at = at + error_offset(&self.buffer.rest()[at..], error);
+    /// Converts an error of `serde_json` to a syntax error with a line and column. `value_offset` is where decoding began.
+    fn syntax_error_from_serde_error(&self, value_offset: usize, error: &serde_json::Error) -> DumpError {
+        let at = value_offset + error_offset(&self.buffer.unconsumed_bytes()[value_offset..], error);
         if error.is_data() {
             return DumpError::Syntax {
-                at: self.buffer.place_at(at),
+                at: self.buffer.position_at(at),
                 expected: "a Kubernetes object".to_owned(),
                 found: describe_json_error(error),
             };
@@ -72,7 +72,7 @@ impl Documents<'_, '_, '_, '_> {
             "recursion limit exceeded" => "lists and maps nested less deep",
             message if message.starts_with("control character") => {
                 // The decoder may stop before the character or at it.
-                let rest = &self.buffer.rest()[at..];
+                let rest = &self.buffer.unconsumed_bytes()[at..];
                 let at = at + rest.iter().position(|byte| *byte < b' ').unwrap_or(0);
                 return self.syntax_error_at(at, "the rest of a string");
             }
@@ -83,107 +83,114 @@ impl Documents<'_, '_, '_, '_> {
 
     fn unexpected_end_error(&self, enclosing_description: &str) -> DumpError {
         DumpError::Cut {
-            at: self.buffer.place_at(self.buffer.rest().len()),
+            at: self.buffer.position_at(self.buffer.unconsumed_bytes().len()),
             inside: enclosing_description.to_owned(),
         }
     }
 
-    fn read_more(&mut self, enclosing_description: &str) -> Result<(), DumpError> {
-        if self.buffer.rest().len() > MAX_OBJECT << 20 {
+    fn read_more_or_fail_at_end(&mut self, enclosing_description: &str) -> Result<(), DumpError> {
+        if self.buffer.unconsumed_bytes().len() > MAX_OBJECT << 20 {
             return Err(DumpError::TooLarge {
-                at: self.buffer.place_at(0),
+                at: self.buffer.position_at(0),
                 limit: MAX_OBJECT,
             });
         }
-        match self.buffer.read_more() {
+        match self.buffer.read_more_if_any() {
             Ok(true) => Ok(()),
             Ok(false) => Err(self.unexpected_end_error(enclosing_description)),
-            Err(error) => Err(super::unpack::read_error(self.buffer, error)),
+            Err(error) => Err(super::unpack::dump_error_for_failed_read(self.buffer, error)),
         }
     }
 
     /// The next byte that is not white space, and its offset.
-    fn next_non_space(
+    fn next_non_space_offset_and_byte(
         &mut self,
-        mut at: usize,
+        mut offset: usize,
         enclosing_description: &str,
     ) -> Result<(usize, u8), DumpError> {
         loop {
-            match self.buffer.rest().get(at) {
-                Some(b' ' | b'\n' | b'\r' | b'\t') => at += 1,
-                Some(byte) => return Ok((at, *byte)),
-                None => self.read_more(enclosing_description)?,
+            match self.buffer.unconsumed_bytes().get(offset) {
+                Some(b' ' | b'\n' | b'\r' | b'\t') => offset += 1,
+                Some(byte) => return Ok((offset, *byte)),
+                None => self.read_more_or_fail_at_end(enclosing_description)?,
             }
         }
     }
 
     /// Decodes the value that starts at an offset; returns the offset after it.
-    fn decode_value<T: for<'de> Deserialize<'de>>(
+    fn decode_value_and_end_offset<T: for<'de> Deserialize<'de>>(
         &mut self,
-        at: usize,
+        offset: usize,
         enclosing_description: &str,
     ) -> Result<(T, usize), DumpError> {
         loop {
-            let rest = self.buffer.rest();
-            let mut values = Deserializer::from_slice(&rest[at..]).into_iter::<T>();
+            let rest = self.buffer.unconsumed_bytes();
+            let mut values = Deserializer::from_slice(&rest[offset..]).into_iter::<T>();
             let value = values.next();
-            let end = at + values.byte_offset();
+            let end = offset + values.byte_offset();
             match value {
                 // A number may continue after the end of the buffer.
                 Some(Ok(value)) if end < rest.len() || matches!(rest[end - 1], b'}' | b']' | b'"') => {
                     return Ok((value, end));
                 }
-                Some(Err(error)) if !ends_too_early(&rest[at..], &error) => {
-                    return Err(self.error_from_decoder(at, &error));
+                Some(Err(error)) if !is_error_from_truncated_json(&rest[offset..], &error) => {
+                    return Err(self.syntax_error_from_serde_error(offset, &error));
                 }
-                Some(_) | None => self.read_more(enclosing_description)?,
+                Some(_) | None => self.read_more_or_fail_at_end(enclosing_description)?,
             }
         }
     }
 
     /// Reads the key that starts at an offset; returns the offset of its value.
-    fn read_key(&mut self, at: usize, enclosing_description: &str) -> Result<(String, usize), DumpError> {
-        if self.buffer.rest()[at] != b'"' {
-            return Err(self.syntax_error_at(at, "a key"));
+    fn read_key_and_value_offset(
+        &mut self,
+        key_offset: usize,
+        enclosing_description: &str,
+    ) -> Result<(String, usize), DumpError> {
+        if self.buffer.unconsumed_bytes()[key_offset] != b'"' {
+            return Err(self.syntax_error_at(key_offset, "a key"));
         }
-        let (key, end) = self.decode_value(at, enclosing_description)?;
-        let (colon, byte) = self.next_non_space(end, enclosing_description)?;
+        let (key, end) = self.decode_value_and_end_offset(key_offset, enclosing_description)?;
+        let (colon, byte) = self.next_non_space_offset_and_byte(end, enclosing_description)?;
         if byte != b':' {
             return Err(self.syntax_error_at(colon, "\":\""));
         }
-        let (value, _) = self.next_non_space(colon + 1, enclosing_description)?;
+        let (value, _) = self.next_non_space_offset_and_byte(colon + 1, enclosing_description)?;
         Ok((key, value))
     }
 
-    /// Reads the element or document at the buffer's first byte.
-    fn read_element(
+    /// Reads the JSON value at the buffer's first byte: a whole document, an element of an array, or an item of
+    /// `enclosing_list`.
+    fn read_document_or_array_element(
         &mut self,
-        list: Option<&TypeMeta>,
+        enclosing_list: Option<&EnclosingList>,
         items_awaiting_kind: &mut PendingItems,
         nesting_depth: usize,
     ) -> Result<(), DumpError> {
         if nesting_depth > MAX_LEVELS {
             return Err(self.syntax_error_at(0, "lists nested less deep"));
         }
-        match self.buffer.rest().first() {
-            Some(b'{') => self.read_object(list, items_awaiting_kind, nesting_depth),
-            Some(b'[') if list.is_none() => {
+        match self.buffer.unconsumed_bytes().first() {
+            Some(b'{') => self.read_object_or_list(enclosing_list, items_awaiting_kind, nesting_depth),
+            Some(b'[') if enclosing_list.is_none() => {
                 self.buffer.consume(1);
-                self.read_elements(None, items_awaiting_kind, "an array", nesting_depth)
+                self.read_array_elements(None, items_awaiting_kind, "an array", nesting_depth)
             }
             // The JSON may have been converted from YAML, where the user sees neither this quotation mark nor this
             // bracket. So the error names the type.
-            Some(first @ (b'"' | b'[')) if list.is_some() => Err(DumpError::Syntax {
-                at: self.buffer.place_at(0),
+            Some(first @ (b'"' | b'[')) if enclosing_list.is_some() => Err(DumpError::Syntax {
+                at: self.buffer.position_at(0),
                 expected: "objects as items".to_owned(),
                 found: if *first == b'[' { "a list" } else { "a string" }.to_owned(),
             }),
-            Some(byte) if list.is_some() && *byte != b'n' => Err(self.syntax_error_at(0, "an object")),
+            Some(byte) if enclosing_list.is_some() && *byte != b'n' => {
+                Err(self.syntax_error_at(0, "an object"))
+            }
             Some(_) | None => {
-                let (IgnoredAny, end) = self.decode_value(0, "a list")?;
+                let (IgnoredAny, end) = self.decode_value_and_end_offset(0, "a list")?;
                 let text = utf8_slice(self.buffer, 0..end)?;
                 self.objects
-                    .add_clues_from_unknown_form(text, &self.buffer.place_at(0))?;
+                    .record_objects_in_unrecognized_json(text, &self.buffer.position_at(0))?;
                 self.buffer.consume(end);
                 Ok(())
             }
@@ -191,25 +198,25 @@ impl Documents<'_, '_, '_, '_> {
     }
 
     /// Reads the elements of a list or an array after its opening bracket, up to the closing one.
-    fn read_elements(
+    fn read_array_elements(
         &mut self,
-        list: Option<&TypeMeta>,
+        enclosing_list: Option<&EnclosingList>,
         items_awaiting_kind: &mut PendingItems,
         enclosing_description: &str,
         nesting_depth: usize,
     ) -> Result<(), DumpError> {
-        let (at, first) = self.next_non_space(0, enclosing_description)?;
+        let (at, first) = self.next_non_space_offset_and_byte(0, enclosing_description)?;
         self.buffer.consume(at);
         if first == b']' {
             self.buffer.consume(1);
             return Ok(());
         }
         loop {
-            self.read_element(list, items_awaiting_kind, nesting_depth + 1)?;
-            let (at, byte) = self.next_non_space(0, enclosing_description)?;
+            self.read_document_or_array_element(enclosing_list, items_awaiting_kind, nesting_depth + 1)?;
+            let (at, byte) = self.next_non_space_offset_and_byte(0, enclosing_description)?;
             match byte {
                 b',' => {
-                    let (at, _) = self.next_non_space(at + 1, enclosing_description)?;
+                    let (at, _) = self.next_non_space_offset_and_byte(at + 1, enclosing_description)?;
                     self.buffer.consume(at);
                 }
                 b']' => {
@@ -222,43 +229,43 @@ impl Documents<'_, '_, '_, '_> {
     }
 
     /// Reads the object at the buffer's first byte: as a whole, or item by item if it is a list.
-    fn read_object(
+    fn read_object_or_list(
         &mut self,
-        list: Option<&TypeMeta>,
+        enclosing_list: Option<&EnclosingList>,
         items_awaiting_kind: &mut PendingItems,
         nesting_depth: usize,
     ) -> Result<(), DumpError> {
         let enclosing_description = "an object";
         let mut members = Vec::new();
-        let (mut at, mut byte) = self.next_non_space(1, enclosing_description)?;
+        let (mut at, mut byte) = self.next_non_space_offset_and_byte(1, enclosing_description)?;
         while byte != b'}' {
-            let (key, start) = self.read_key(at, enclosing_description)?;
-            if key == "items" && self.buffer.rest()[start] == b'[' {
-                return self.read_list(&members, start, nesting_depth);
+            let (key, start) = self.read_key_and_value_offset(at, enclosing_description)?;
+            if key == "items" && self.buffer.unconsumed_bytes()[start] == b'[' {
+                return self.read_kubernetes_list(&members, start, nesting_depth);
             }
-            let (IgnoredAny, end) = self.decode_value(start, enclosing_description)?;
-            if Parts::KEYS.contains(&key.as_str())
-                || ListSoFar::is_kept_key(&key)
+            let (IgnoredAny, end) = self.decode_value_and_end_offset(start, enclosing_description)?;
+            if TopLevelJsonFields::KEYS.contains(&key.as_str())
+                || ListMembersSoFar::is_key_needed_at_list_end(&key)
                 || is_server_version_key(&key)
             {
                 members.push((key, start..end));
             }
             (at, byte) = self.find_next_key_or_closing_brace(end, enclosing_description)?;
         }
-        let place = self.buffer.place_at(0);
+        let place = self.buffer.position_at(0);
         let text = utf8_slice(self.buffer, 0..at + 1)?;
         let values = members
             .iter()
             .map(|(key, range)| (key.as_str(), &text[range.clone()]));
-        let parts = Parts::of_members(values).map_err(|(value, error)| {
-            self.error_from_decoder(text.substr_range(value).map_or(0, |it| it.start), &error)
+        let parts = TopLevelJsonFields::from_keys_and_values(values).map_err(|(value, error)| {
+            self.syntax_error_from_serde_error(text.substr_range(value).map_or(0, |it| it.start), &error)
         })?;
-        match list {
+        match enclosing_list {
             Some(list) => self
                 .objects
                 .add_list_item(&parts, text, list, items_awaiting_kind, place)?,
             None if parts.kind.is_none() && parts.is_version => {
-                self.objects.add_version_answer(text, place)?;
+                self.objects.add_version_endpoint_response(text, place)?;
             }
             None => {
                 let value = |wanted: &str| {
@@ -270,22 +277,22 @@ impl Documents<'_, '_, '_, '_> {
                 if let Some(Ok(version)) = of_bundle.map(serde_json::from_str::<String>) {
                     self.objects.add_server_version(version, place.clone())?;
                 }
-                self.objects.add_single_object(&parts, text, place)?;
+                self.objects.add_object_outside_list(&parts, text, place)?;
             }
         }
         self.buffer.consume(at + 1);
         Ok(())
     }
 
-    /// Reads what follows a member: the next key, or the brace that closes the object.
+    /// Skips the comma after a field's value. Returns the offset and first byte of the next key, or of the closing brace.
     fn find_next_key_or_closing_brace(
         &mut self,
-        end: usize,
+        value_end_offset: usize,
         enclosing_description: &str,
     ) -> Result<(usize, u8), DumpError> {
-        match self.next_non_space(end, enclosing_description)? {
+        match self.next_non_space_offset_and_byte(value_end_offset, enclosing_description)? {
             (at, b'}') => Ok((at, b'}')),
-            (at, b',') => match self.next_non_space(at + 1, enclosing_description)? {
+            (at, b',') => match self.next_non_space_offset_and_byte(at + 1, enclosing_description)? {
                 (at, b'}') => Err(self.syntax_error_at(at, "a key after the comma")),
                 next => Ok(next),
             },
@@ -295,31 +302,31 @@ impl Documents<'_, '_, '_, '_> {
 
     /// Reads a list item by item, then its remaining members. `items_bracket_offset` is the offset of the `[` of
     /// `items`, and `members_before_items` has the members that precede it.
-    fn read_list(
+    fn read_kubernetes_list(
         &mut self,
         members_before_items: &[(String, Range<usize>)],
         items_bracket_offset: usize,
         nesting_depth: usize,
     ) -> Result<(), DumpError> {
         let enclosing_description = "a list (its kind, which kubectl writes after the items, is missing)";
-        let place = self.buffer.place_at(0);
-        let mut list = ListSoFar::default();
+        let place = self.buffer.position_at(0);
+        let mut list = ListMembersSoFar::default();
         for (key, range) in members_before_items {
-            self.add_list_member(&mut list, key, range.clone())?;
+            self.record_top_level_list_field(&mut list, key, range.clone())?;
         }
         let text = utf8_slice(self.buffer, 0..items_bracket_offset)?;
         if list.saved.is_none() {
-            self.objects.add_clues_from_unknown_form(text, &place)?;
+            self.objects.record_objects_in_unrecognized_json(text, &place)?;
         }
-        let head = self.decode_list_head(&list)?;
+        let head = self.decode_list_kind_and_metadata(&list)?;
         self.buffer.consume(items_bracket_offset + 1);
         let mut items_awaiting_kind = PendingItems::default();
-        let type_meta = TypeMeta {
+        let type_meta = EnclosingList {
             kind: head.kind,
             api_version: head.api_version,
             is_saved: list.saved.is_some(),
         };
-        self.read_elements(
+        self.read_array_elements(
             Some(&type_meta),
             &mut items_awaiting_kind,
             enclosing_description,
@@ -327,38 +334,41 @@ impl Documents<'_, '_, '_, '_> {
         )?;
         let (mut at, mut byte) = self.find_next_key_or_closing_brace(0, enclosing_description)?;
         while byte != b'}' {
-            let (key, start) = self.read_key(at, enclosing_description)?;
+            let (key, start) = self.read_key_and_value_offset(at, enclosing_description)?;
             if key == "items" {
                 return Err(self.syntax_error_at(start, "the members of a list once each"));
             }
-            let (IgnoredAny, end) = self.decode_value(start, enclosing_description)?;
+            let (IgnoredAny, end) = self.decode_value_and_end_offset(start, enclosing_description)?;
             let text = utf8_slice(self.buffer, 0..end)?;
             if key != MEMBER {
                 self.objects
-                    .add_clues_from_unknown_form(text, &self.buffer.place_at(start))?;
+                    .record_objects_in_unrecognized_json(text, &self.buffer.position_at(start))?;
             }
-            self.add_list_member(&mut list, &key, start..end)?;
+            self.record_top_level_list_field(&mut list, &key, start..end)?;
             self.buffer.consume(end);
             (at, byte) = self.find_next_key_or_closing_brace(0, enclosing_description)?;
         }
-        let head = self.decode_list_head(&list)?;
+        let head = self.decode_list_kind_and_metadata(&list)?;
         self.buffer.consume(at + 1);
         self.objects
-            .end_list(&head, items_awaiting_kind, list.saved, &place)
+            .finish_list_and_add_pending_items(&head, items_awaiting_kind, list.saved, &place)
     }
 
-    fn add_list_member(
+    fn record_top_level_list_field(
         &mut self,
-        list: &mut ListSoFar,
+        list: &mut ListMembersSoFar,
         key: &str,
-        range: Range<usize>,
+        value_range: Range<usize>,
     ) -> Result<(), DumpError> {
-        let start = range.start;
-        if !ListSoFar::is_kept_key(key) {
-            let (text, at) = (utf8_slice(self.buffer, range)?, self.buffer.place_at(start));
+        let start = value_range.start;
+        if !ListMembersSoFar::is_key_needed_at_list_end(key) {
+            let (text, at) = (
+                utf8_slice(self.buffer, value_range)?,
+                self.buffer.position_at(start),
+            );
             return match key {
                 // `kubectl version -o yaml` was appended to the list.
-                SERVER_VERSION => self.objects.add_version_answer(text, at),
+                SERVER_VERSION => self.objects.add_version_endpoint_response(text, at),
                 _ => Ok(()),
             };
         }
@@ -366,10 +376,10 @@ impl Documents<'_, '_, '_, '_> {
             return Err(self.syntax_error_at(start, "the members of a list once each"));
         }
         list.keys.push(key.to_owned());
-        let text = utf8_slice(self.buffer, range)?;
+        let text = utf8_slice(self.buffer, value_range)?;
         if key == MEMBER {
             list.saved = Some(Saved::parse(text).map_err(|error| DumpError::Syntax {
-                at: self.buffer.place_at(start),
+                at: self.buffer.position_at(start),
                 expected: "what kubectl skew save writes".to_owned(),
                 found: describe_json_error(&error),
             })?);
@@ -382,32 +392,35 @@ impl Documents<'_, '_, '_, '_> {
         Ok(())
     }
 
-    fn decode_list_head(&self, list: &ListSoFar) -> Result<ListHead, DumpError> {
-        ListHead::of(&format!("{{{}}}", list.head)).map_err(|error| DumpError::Syntax {
-            at: self.buffer.place_at(0),
+    fn decode_list_kind_and_metadata(
+        &self,
+        list: &ListMembersSoFar,
+    ) -> Result<ListKindAndMetadata, DumpError> {
+        ListKindAndMetadata::from_json(&format!("{{{}}}", list.head)).map_err(|error| DumpError::Syntax {
+            at: self.buffer.position_at(0),
             expected: "a list's kind, apiVersion and metadata".to_owned(),
             found: describe_json_error(&error),
         })
     }
 }
 
-impl ListSoFar {
-    /// Whether the member of a list with this key is kept until the list ends.
-    fn is_kept_key(key: &str) -> bool {
+impl ListMembersSoFar {
+    /// Whether the list's top-level field with this key is stored until all items have been read.
+    fn is_key_needed_at_list_end(key: &str) -> bool {
         ["kind", "apiVersion", "metadata", MEMBER].contains(&key)
     }
 }
 
-/// Whether the member of a document with this key can show the server's version.
+/// Whether a top-level field with this key can show the API server's version.
 fn is_server_version_key(key: &str) -> bool {
     [SERVER_VERSION, BUNDLE_VERSION, KUBERNETES_VERSION]
         .iter()
         .any(|known| key.eq_ignore_ascii_case(known))
 }
 
-/// Whether the decoder failed only because the text ends inside a value. It calls a number invalid that ends after its
-/// sign, its point or its `e`.
-pub(super) fn ends_too_early(text: &[u8], error: &serde_json::Error) -> bool {
+/// Whether `serde_json` failed only because the text ends inside a value. That includes a number that ends after its
+/// sign, its point or its `e`, which `serde_json` reports as invalid.
+pub(super) fn is_error_from_truncated_json(text: &[u8], error: &serde_json::Error) -> bool {
     error.is_eof()
         || matches!(
             text[error_offset(text, error)..],
@@ -427,18 +440,20 @@ fn error_offset(text: &[u8], error: &serde_json::Error) -> usize {
 }
 
 /// The syntax error for unexpected text at an offset of the buffer.
-pub(super) fn unexpected_text_error(buffer: &TextBuffer<'_>, at: usize, expected: &str) -> DumpError {
-    let rest = buffer.rest().get(at..).unwrap_or_default();
-    stray_bytes::colour_or_utf16_error(rest, buffer.place_at(at)).unwrap_or_else(|| DumpError::Syntax {
-        at: buffer.place_at(at),
-        expected: expected.to_owned(),
-        found: describe_first_character(rest),
+pub(super) fn unexpected_text_error(buffer: &TextBuffer<'_>, offset: usize, expected: &str) -> DumpError {
+    let rest = buffer.unconsumed_bytes().get(offset..).unwrap_or_default();
+    stray_bytes::colour_or_utf16_error(rest, buffer.position_at(offset)).unwrap_or_else(|| {
+        DumpError::Syntax {
+            at: buffer.position_at(offset),
+            expected: expected.to_owned(),
+            found: describe_first_character(rest),
+        }
     })
 }
 
 /// Describes the first character of a text for an error message.
-fn describe_first_character(rest: &[u8]) -> String {
-    let shown = String::from_utf8_lossy(&rest[..rest.len().min(16)]);
+fn describe_first_character(text: &[u8]) -> String {
+    let shown = String::from_utf8_lossy(&text[..text.len().min(16)]);
     match shown.chars().next() {
         None => "the end".to_owned(),
         Some('\n' | '\r') => "the end of the line".to_owned(),
@@ -449,8 +464,8 @@ fn describe_first_character(rest: &[u8]) -> String {
 /// A range of the buffer's unread bytes as a string, or an error if they are not UTF-8.
 fn utf8_slice<'w>(buffer: &'w TextBuffer<'_>, range: Range<usize>) -> Result<&'w str, DumpError> {
     let start = range.start;
-    std::str::from_utf8(&buffer.rest()[range]).map_err(|error| {
+    std::str::from_utf8(&buffer.unconsumed_bytes()[range]).map_err(|error| {
         let at = start + error.valid_up_to();
-        stray_bytes::not_utf8_error(&buffer.rest()[at..], buffer.place_at(at))
+        stray_bytes::not_utf8_error(&buffer.unconsumed_bytes()[at..], buffer.position_at(at))
     })
 }

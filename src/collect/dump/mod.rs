@@ -33,4 +33,4 @@ mod walk;
 pub use error::DumpError;
 pub use observe::{observe, observe_from};
 pub use request::{DumpRequest, DumpSource, Input};
-pub(crate) use unpack::{Damage, FREE};
+pub(crate) use unpack::{DamagedArchiveError, UNCHECKED_UNPACKED_BYTES};

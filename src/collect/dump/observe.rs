@@ -3,25 +3,25 @@
 
 use std::io::{self, Read};
 
-use super::clues::{Clue, ClueFinder};
+use super::clues::{NodeOrPodClue, NodeOrPodClueFinder};
 use super::cut_list;
-use super::error::{At, DumpError, Escaped};
+use super::error::{DumpError, Escaped, InputPosition};
 use super::file_kind::{
-    FileKind, base_name, begins_with_nodes_or_pods, is_in_top_level_nodes_folder, is_macos_metadata,
-    is_must_gather_node_file, is_named_for_nodes_or_pods,
+    FileKind, file_name_begins_with_nodes_or_pods, file_name_suggests_nodes_or_pods,
+    is_in_top_level_nodes_folder, is_macos_metadata, is_must_gather_node_file, lowercase_base_name,
 };
 use super::objects::{ClueSource, ObjectCollector};
 use super::request::{DumpRequest, DumpSource, Input};
 use super::stray_bytes;
 use super::stream::{self, TextSummary};
-use super::text_buffer::{Lines, TextBuffer};
-use super::unpack::{FREE, Unpacking, read_error};
+use super::text_buffer::{LineNumbering, TextBuffer};
+use super::unpack::{DecompressionBudget, UNCHECKED_UNPACKED_BYTES, dump_error_for_failed_read};
 use super::walk::{self, FileVisitor, FoundFile};
-use crate::collect::cap::Cap;
+use crate::collect::cap::ObjectCountCap;
 use crate::inventory::observed::Observed;
 use crate::inventory::read_gap::Skipped;
 
-/// At most this many ignored files are named with the reason.
+/// At most this many skipped files are named in warnings, each with the reason.
 const NAMED_FILES: usize = 5;
 /// The server's version, or an error of kubectl, is looked for in this much of a text file.
 const TEXT_HEAD: usize = 32 << 10;
@@ -33,19 +33,24 @@ const UTF16_HEAD: usize = 17;
 /// `captured_at` is the newest time in the objects: the renewal of a Lease (every ten seconds) or the report of a
 /// kubelet (at least every five minutes).
 pub fn observe(request: &DumpRequest) -> Result<(Observed, DumpSource), DumpError> {
-    observe_from(request, Box::new(io::stdin()), FREE, Cap::default())
+    observe_from(
+        request,
+        Box::new(io::stdin()),
+        UNCHECKED_UNPACKED_BYTES,
+        ObjectCountCap::default(),
+    )
 }
 
-/// Like [`observe`], with a reader for [`Input::Stdin`], the size below which the compression ratio is not checked, and
-/// a cap.
+/// Like [`observe`], but reads [`Input::Stdin`] from `stdin` and takes the limits. Below `unchecked_bytes` unpacked
+/// bytes, the compression ratio is not checked. `cap` is the limit of `--max-memory`.
 pub fn observe_from(
     request: &DumpRequest,
     stdin: Box<dyn Read + '_>,
-    free: u64,
-    cap: Cap,
+    unchecked_bytes: u64,
+    cap: ObjectCountCap,
 ) -> Result<(Observed, DumpSource), DumpError> {
-    let unpacking = Unpacking::new(free);
-    let mut reading = Reading {
+    let unpacking = DecompressionBudget::new(unchecked_bytes);
+    let mut reading = DumpFileReader {
         inputs: &request.inputs,
         objects: ObjectCollector::new(request, unpacking.clone(), cap),
         without_objects: SkippedFiles::default(),
@@ -53,11 +58,11 @@ pub fn observe_from(
         unreadable: SkippedFiles::default(),
         expected: 0,
     };
-    walk::walk(&request.inputs, stdin, &unpacking, &mut reading)?;
+    walk::visit_input_files(&request.inputs, stdin, &unpacking, &mut reading)?;
     let mut files: Vec<String> = request.inputs.iter().map(Input::name).collect();
     files.sort();
     files.dedup();
-    let Reading {
+    let DumpFileReader {
         mut objects,
         without_objects,
         by_name,
@@ -95,7 +100,7 @@ pub fn observe_from(
     })
 }
 
-/// How many files were ignored, and the first of them with the reason.
+/// How many input files were skipped, and the names of the first few, each with the reason.
 #[derive(Default)]
 struct SkippedFiles {
     total: usize,
@@ -103,82 +108,90 @@ struct SkippedFiles {
 }
 
 impl SkippedFiles {
-    fn record_file(&mut self, name: &str, why: &str) {
+    fn record_file(&mut self, name: &str, reason: &str) {
         self.total += 1;
         if self.first.len() < NAMED_FILES {
-            self.first.push((name.to_owned(), why.to_owned()));
+            self.first.push((name.to_owned(), reason.to_owned()));
         }
     }
 }
 
-struct Reading<'q> {
+struct DumpFileReader<'q> {
     inputs: &'q [Input],
     objects: ObjectCollector<'q>,
-    /// The files without any object that is read.
+    /// The files that were skipped because they have no relevant Kubernetes object.
     without_objects: SkippedFiles,
-    /// Files whose names say that they are something else.
+    /// The files that were skipped because their names suggest something other than a dump, such as a log.
     by_name: SkippedFiles,
-    /// Files that could not be read and may be ignored.
+    /// The files that were skipped because they could not be read, where that does not fail the run.
     unreadable: SkippedFiles,
-    /// Files that need no warning: other objects, the logs of `cluster-info dump`, and what macOS adds.
+    /// How many files were skipped without a warning: objects of other kinds, the logs of `cluster-info dump`, and
+    /// macOS metadata.
     expected: usize,
 }
 
-impl Reading<'_> {
-    /// Searches a file for clues of Nodes and Pods, although its ending says that it is no dump. From plain text, the
-    /// server's version is read too.
-    fn search_non_dump_file(&mut self, name: &str, mut buffer: TextBuffer<'_>) -> Result<(), DumpError> {
+impl DumpFileReader<'_> {
+    /// Scans a file whose extension says that it is no dump, and reports it if it seems to have Nodes or Pods. From
+    /// plain text, the server's version is read too.
+    fn scan_file_with_non_dump_extension(
+        &mut self,
+        file_name: &str,
+        mut buffer: TextBuffer<'_>,
+    ) -> Result<(), DumpError> {
         buffer
             .peek_byte(TEXT_HEAD)
-            .map_err(|error| read_error(&buffer, error))?;
-        let head = &buffer.rest()[..buffer.rest().len().min(TEXT_HEAD)];
-        let (base, is_text) = (base_name(name), FileKind::of(name) == FileKind::Text);
+            .map_err(|error| dump_error_for_failed_read(&buffer, error))?;
+        let head = &buffer.unconsumed_bytes()[..buffer.unconsumed_bytes().len().min(TEXT_HEAD)];
+        let (base, is_text) = (
+            lowercase_base_name(file_name),
+            FileKind::from_file_name(file_name) == FileKind::Text,
+        );
         let version = stream::server_version_of_file(&base, head).filter(|_| is_text);
         let has_documents =
             base.contains("version") && memchr::memmem::find(head, b"serverVersion").is_some();
         if is_text && version.is_none() && has_documents {
-            return self.read_documents(name, buffer, false);
+            return self.read_documents(file_name, buffer, false);
         }
         let mut lines = head.split(|byte| *byte == b'\n');
-        let has_failed = head.trim_ascii().is_empty() && begins_with_nodes_or_pods(name)
+        let has_failed = head.trim_ascii().is_empty() && file_name_begins_with_nodes_or_pods(file_name)
             || lines.any(|line| stream::node_or_pod_list_error_message(line).is_some());
-        let (at, mut has_clues) = (At::start(name), false);
+        let (at, mut has_clues) = (InputPosition::start_of_file(file_name), false);
         // A binary file is not searched, because a program may contain an example of a Node.
         if is_text || !head.contains(&0) {
-            ClueFinder::default().scan_rest(&mut buffer, |clue| {
-                has_clues |= !matches!(clue, Clue::VersionRow(_));
+            NodeOrPodClueFinder::default().scan_to_end(&mut buffer, |clue| {
+                has_clues |= !matches!(clue, NodeOrPodClue::VersionRow(_));
                 self.objects
-                    .add_clue(clue, &at, ClueSource::File(Skipped::Ending))
+                    .record_possibly_missed_object(clue, &at, ClueSource::File(Skipped::Ending))
             })?;
         }
-        if has_failed && !has_clues && is_named_for_nodes_or_pods(name) {
-            self.objects.add_skipped_file(name, Skipped::Broken);
+        if has_failed && !has_clues && file_name_suggests_nodes_or_pods(file_name) {
+            self.objects.add_skipped_file(file_name, Skipped::Broken);
         }
         if has_clues {
             let why =
                 "it seems to hold Nodes or Pods, but a file with this ending is read only if -f names it";
-            self.unreadable.record_file(name, why);
-        } else if is_macos_metadata(name) {
+            self.unreadable.record_file(file_name, why);
+        } else if is_macos_metadata(file_name) {
             self.expected += 1;
         } else if version.is_none() {
-            self.by_name.record_file(name, "");
+            self.by_name.record_file(file_name, "");
         }
         version.map_or(Ok(()), |version| self.objects.add_server_version(version, at))
     }
 
     fn read_documents(
         &mut self,
-        name: &str,
+        file_name: &str,
         mut buffer: TextBuffer<'_>,
-        is_given_directly: bool,
+        is_named_on_command_line: bool,
     ) -> Result<(), DumpError> {
         let objects = &mut self.objects;
-        let head = buffer.rest()[..buffer.rest().len().min(cut_list::HEAD)].to_vec();
-        let (held, read) = stream::collect_objects_from_text(&mut buffer, objects, is_given_directly);
-        let is_manifest = FileKind::of(name) == FileKind::Manifest;
+        let head = buffer.unconsumed_bytes()[..buffer.unconsumed_bytes().len().min(cut_list::HEAD)].to_vec();
+        let (held, read) = stream::collect_objects_from_text(&mut buffer, objects, is_named_on_command_line);
+        let is_manifest = FileKind::from_file_name(file_name) == FileKind::Manifest;
         // A failed kubectl leaves an empty file, an error, or a text that ends before its first Node or Pod.
         let has_failed = objects.has_error
-            || is_must_gather_node_file(name) && (read.is_err() || !objects.has_kind)
+            || is_must_gather_node_file(file_name) && (read.is_err() || !objects.has_kind)
             || match &read {
                 Ok(()) => !held.any || is_manifest && !held.has_document && !held.has_yaml,
                 Err(DumpError::NotObjects { .. }) => is_manifest,
@@ -186,35 +199,37 @@ impl Reading<'_> {
             };
         let is_lost_list = read
             .as_ref()
-            .is_err_and(|error| cut_list::may_have_lost_objects(&head, error));
+            .is_err_and(|error| cut_list::may_be_truncated_node_or_pod_list(&head, error));
         let is_lost_node = !held.any
             && self
                 .inputs
                 .iter()
-                .any(|input| is_in_top_level_nodes_folder(name, &input.name()));
-        if !is_given_directly
-            && !objects.text_has_node_or_pod()
+                .any(|input| is_in_top_level_nodes_folder(file_name, &input.name()));
+        if !is_named_on_command_line
+            && !objects.current_file_has_node_or_pod()
             && (held.has_broken_object
-                || has_failed && is_named_for_nodes_or_pods(name)
+                || has_failed && file_name_suggests_nodes_or_pods(file_name)
                 || is_lost_list
                 || is_lost_node)
         {
-            objects.add_skipped_file(name, Skipped::Broken);
+            objects.add_skipped_file(file_name, Skipped::Broken);
         }
         match read {
-            Ok(()) if objects.text_has_useful_object() => {}
-            Ok(()) if is_given_directly && !held.has_document => {
-                return Err(no_document_error(name, held, &buffer));
+            Ok(()) if objects.current_file_has_relevant_object() => {}
+            Ok(()) if is_named_on_command_line && !held.has_document => {
+                return Err(no_document_error(file_name, held, &buffer));
             }
             Err(error)
-                if is_given_directly || !error.is_content_error() || objects.text_has_node_or_pod() =>
+                if is_named_on_command_line
+                    || !error.is_about_file_content()
+                    || objects.current_file_has_node_or_pod() =>
             {
                 return Err(error);
             }
             Err(error) if held.has_broken_object && (held.is_dump || is_manifest) => return Err(error),
-            Ok(()) if !is_given_directly && objects.has_kind => self.expected += 1,
-            Ok(()) | Err(DumpError::NotObjects { .. }) => self.without_objects.record_file(name, ""),
-            Err(error) => self.unreadable.record_file(name, &error.to_string()),
+            Ok(()) if !is_named_on_command_line && objects.has_kind => self.expected += 1,
+            Ok(()) | Err(DumpError::NotObjects { .. }) => self.without_objects.record_file(file_name, ""),
+            Err(error) => self.unreadable.record_file(file_name, &error.to_string()),
         }
         Ok(())
     }
@@ -224,7 +239,7 @@ impl Reading<'_> {
 fn no_document_error(file: &str, summary: TextSummary, buffer: &TextBuffer<'_>) -> DumpError {
     let found = match summary.other_output {
         Some(output) => output,
-        None if buffer.has_reached_limit() => "none in its first 100 MiB",
+        None if buffer.has_reached_byte_limit() => "none in its first 100 MiB",
         None if summary.any => "text of another kind",
         None => {
             return DumpError::Empty {
@@ -233,15 +248,15 @@ fn no_document_error(file: &str, summary: TextSummary, buffer: &TextBuffer<'_>) 
         }
     };
     DumpError::NotObjects {
-        at: At::start(file),
+        at: InputPosition::start_of_file(file),
         found,
     }
 }
 
-impl FileVisitor for Reading<'_> {
+impl FileVisitor for DumpFileReader<'_> {
     fn should_open(&mut self, name: &str) -> bool {
-        let is_wanted = FileKind::of(name) != FileKind::Log;
-        if base_name(name) == "logs.txt" {
+        let is_wanted = FileKind::from_file_name(name) != FileKind::Log;
+        if lowercase_base_name(name) == "logs.txt" {
             self.expected += 1;
         } else if !is_wanted {
             self.by_name.record_file(name, "");
@@ -249,38 +264,41 @@ impl FileVisitor for Reading<'_> {
         is_wanted
     }
 
-    fn skip_auxiliary_file(&mut self, name: &str) {
+    fn skip_auxiliary_support_bundle_file(&mut self, name: &str) {
         self.by_name.record_file(name, "");
     }
 
-    fn read_text(&mut self, found: FoundFile<'_>) -> Result<(), DumpError> {
+    fn read_file(&mut self, found: FoundFile<'_>) -> Result<(), DumpError> {
         let FoundFile {
             name,
             text,
-            is_given_directly,
+            is_named_on_command_line: is_given_directly,
         } = found;
-        self.objects.begin_text();
-        let mut buffer = TextBuffer::new(text, name.as_str().into(), Lines::Original);
+        self.objects.begin_file();
+        let mut buffer = TextBuffer::new(text, name.as_str().into(), LineNumbering::Original);
         let begun = buffer
             .peek_byte(UTF16_HEAD)
-            .map_err(|error| read_error(&buffer, error));
-        if let Some(error) = stray_bytes::utf16_without_bom_error(buffer.rest(), At::start(&name)) {
+            .map_err(|error| dump_error_for_failed_read(&buffer, error));
+        if let Some(error) = stray_bytes::utf16_without_bom_error(
+            buffer.unconsumed_bytes(),
+            InputPosition::start_of_file(&name),
+        ) {
             if is_given_directly {
                 return Err(error);
             }
             self.skip_unreadable_file(&name, Skipped::Broken, &error.to_string());
-            let at = At::start(&name);
-            return ClueFinder::default().scan_rest(&mut buffer, |clue| {
+            let at = InputPosition::start_of_file(&name);
+            return NodeOrPodClueFinder::default().scan_to_end(&mut buffer, |clue| {
                 self.objects
-                    .add_clue(clue, &at, ClueSource::File(Skipped::Broken))
+                    .record_possibly_missed_object(clue, &at, ClueSource::File(Skipped::Broken))
             });
         }
-        if is_given_directly || !matches!(FileKind::of(&name), FileKind::Text | FileKind::Other) {
+        if is_given_directly || !matches!(FileKind::from_file_name(&name), FileKind::Text | FileKind::Other) {
             return begun.and_then(|_| self.read_documents(&name, buffer, is_given_directly));
         }
-        match begun.and_then(|_| self.search_non_dump_file(&name, buffer)) {
+        match begun.and_then(|_| self.scan_file_with_non_dump_extension(&name, buffer)) {
             Err(error @ (DumpError::Cut { .. } | DumpError::Broken { .. }))
-                if !self.objects.text_has_node_or_pod() =>
+                if !self.objects.current_file_has_node_or_pod() =>
             {
                 self.skip_unreadable_file(&name, Skipped::Broken, &error.to_string());
                 Ok(())
@@ -291,14 +309,14 @@ impl FileVisitor for Reading<'_> {
 
     fn skip_unreadable_file(&mut self, name: &str, skipped: Skipped, why: &str) {
         self.unreadable.record_file(name, why);
-        if is_named_for_nodes_or_pods(name)
-            || skipped == Skipped::Packed && FileKind::of(name) == FileKind::Manifest
+        if file_name_suggests_nodes_or_pods(name)
+            || skipped == Skipped::Packed && FileKind::from_file_name(name) == FileKind::Manifest
         {
             self.objects.add_skipped_file(name, skipped);
         }
     }
 
-    fn note_bytes_after_archive(&mut self, archive: &str) {
+    fn record_trailing_bytes_after_archive(&mut self, archive: &str) {
         self.objects.add_skipped_file(archive, Skipped::AfterEnd);
     }
 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use jiff::Timestamp;
 
 use crate::collect::location::Location;
-use crate::inventory::labels::Wanted;
+use crate::inventory::labels::WantedMetadataKeys;
 
 #[derive(Clone, Debug)]
 pub struct DumpRequest {
@@ -14,7 +14,7 @@ pub struct DumpRequest {
     /// The namespace of a hosted control plane, from `-n`. `None` for kube-system.
     pub hosted: Option<String>,
     /// Labels and annotations to keep.
-    pub wanted: Wanted,
+    pub wanted: WantedMetadataKeys,
     pub server_version: Option<String>,
 }
 
@@ -22,7 +22,7 @@ pub struct DumpRequest {
 pub enum Input {
     Stdin,
     Path(PathBuf),
-    /// The built-in example.
+    /// Input that is compiled into the program: the built-in example cluster.
     Bytes {
         name: String,
         bytes: &'static [u8],
@@ -37,7 +37,7 @@ pub struct DumpSource {
     pub skipped: usize,
     /// When the dump was taken, if its objects show that.
     pub captured_at: Option<Timestamp>,
-    /// The place of each Node and kept Pod.
+    /// The file and line of each Node, and of each Pod that is not ignored.
     pub places: Vec<Location>,
     /// Warnings for stderr, in order.
     pub warnings: Vec<String>,

@@ -2,12 +2,12 @@
 
 use std::borrow::Cow;
 
-use super::error::{At, DumpError};
+use super::error::{DumpError, InputPosition};
 
 const ESCAPE: u8 = 0x1b;
 
 /// The text without the sequences that colour it or set a terminal's title.
-pub(super) fn without_colours(text: &[u8]) -> Cow<'_, [u8]> {
+pub(super) fn without_ansi_escapes(text: &[u8]) -> Cow<'_, [u8]> {
     // anstream would also drop zero bytes, so a text without an escape character is returned unchanged.
     if !text.contains(&ESCAPE) {
         return Cow::Borrowed(text);
@@ -24,7 +24,7 @@ fn is_utf16(bytes: &[u8]) -> bool {
 }
 
 /// The error for a text that starts as UTF-16 in either byte order, and so had no byte order mark.
-pub(super) fn utf16_without_bom_error(start: &[u8], at: At) -> Option<DumpError> {
+pub(super) fn utf16_without_bom_error(start: &[u8], at: InputPosition) -> Option<DumpError> {
     (is_utf16(start) || start.strip_prefix(&[0]).is_some_and(is_utf16)).then(|| DumpError::Syntax {
         at,
         expected: "UTF-8".to_owned(),
@@ -32,9 +32,9 @@ pub(super) fn utf16_without_bom_error(start: &[u8], at: At) -> Option<DumpError>
     })
 }
 
-/// The error for a syntax error at the start of `rest`, if colour codes or UTF-16 cause it.
-pub(super) fn colour_or_utf16_error(rest: &[u8], at: At) -> Option<DumpError> {
-    let near = &rest[..rest.len().min(64)];
+/// A more specific error for a syntax error at the start of this text, if terminal colour codes or UTF-16 caused it.
+pub(super) fn colour_or_utf16_error(text_from_error: &[u8], at: InputPosition) -> Option<DumpError> {
+    let near = &text_from_error[..text_from_error.len().min(64)];
     if near.first() == Some(&ESCAPE) {
         return Some(colour_codes_error(at));
     }
@@ -50,7 +50,7 @@ pub(super) fn colour_or_utf16_error(rest: &[u8], at: At) -> Option<DumpError> {
     })
 }
 
-pub(super) fn colour_codes_error(at: At) -> DumpError {
+pub(super) fn colour_codes_error(at: InputPosition) -> DumpError {
     DumpError::Syntax {
         at,
         expected: "JSON or YAML".to_owned(),
@@ -59,14 +59,14 @@ pub(super) fn colour_codes_error(at: At) -> DumpError {
     }
 }
 
-/// The error for the byte at the start of `rest`, which is not valid in a UTF-8 text.
-pub(super) fn not_utf8_error(rest: &[u8], at: At) -> DumpError {
-    colour_or_utf16_error(rest, at.clone()).unwrap_or_else(|| DumpError::Syntax {
+/// The error for text whose first byte is not valid in a UTF-8 text file.
+pub(super) fn not_utf8_error(text_from_invalid_byte: &[u8], at: InputPosition) -> DumpError {
+    colour_or_utf16_error(text_from_invalid_byte, at.clone()).unwrap_or_else(|| DumpError::Syntax {
         at,
         expected: "UTF-8 or UTF-16".to_owned(),
         found: format!(
             "the byte 0x{:02x}: save the file as UTF-8",
-            rest.first().copied().unwrap_or_default()
+            text_from_invalid_byte.first().copied().unwrap_or_default()
         ),
     })
 }

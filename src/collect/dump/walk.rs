@@ -7,42 +7,42 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use super::error::DumpError;
-use super::file_kind::{FileKind, is_auxiliary_bundle_file};
+use super::file_kind::{FileKind, is_auxiliary_support_bundle_file};
 use super::request::Input;
-use super::unpack::{Unpacked, Unpacking, Unread};
+use super::unpack::{DecompressionBudget, UnpackedFile, UnreadReason};
 use crate::inventory::read_gap::Skipped;
 
-/// A text, and whether `-f` named it directly.
+/// The content of an input file, and whether `-f` named the file itself and not its directory or archive.
 pub(super) struct FoundFile<'r> {
     pub(super) name: String,
     pub(super) text: Box<dyn Read + 'r>,
-    pub(super) is_given_directly: bool,
+    pub(super) is_named_on_command_line: bool,
 }
 
 pub(super) trait FileVisitor {
-    fn read_text(&mut self, found: FoundFile<'_>) -> Result<(), DumpError>;
+    fn read_file(&mut self, found: FoundFile<'_>) -> Result<(), DumpError>;
     /// Whether a file with this name in a directory or an archive is opened at all.
     fn should_open(&mut self, name: &str) -> bool;
-    /// Reports an auxiliary file of a support bundle, which is not opened.
-    fn skip_auxiliary_file(&mut self, name: &str);
+    /// Reports a file that is not opened because a support bundle tool wrote it beside its lists, such as a host's log.
+    fn skip_auxiliary_support_bundle_file(&mut self, name: &str);
     /// Reports something that is neither a file nor a directory, or that could not be unpacked.
-    fn skip_unreadable_file(&mut self, name: &str, skipped: Skipped, why: &str);
-    /// Reports an archive that other bytes follow.
-    fn note_bytes_after_archive(&mut self, archive: &str);
+    fn skip_unreadable_file(&mut self, name: &str, cause: Skipped, message: &str);
+    /// Reports that an archive has trailing bytes after its end, which are not read.
+    fn record_trailing_bytes_after_archive(&mut self, archive: &str);
 }
 
-/// Passes every text of the inputs to the visitor.
-pub(super) fn walk(
+/// Passes every file of the inputs to the visitor, including the files in directories and archives.
+pub(super) fn visit_input_files(
     inputs: &[Input],
     stdin: Box<dyn Read + '_>,
-    unpacking: &Unpacking,
+    decompression_budget: &DecompressionBudget,
     visitor: &mut dyn FileVisitor,
 ) -> Result<(), DumpError> {
     if inputs.iter().filter(|input| **input == Input::Stdin).count() > 1 {
         return Err(DumpError::StdinTwice);
     }
-    let mut walk = Walk {
-        unpacking,
+    let mut walk = InputWalker {
+        unpacking: decompression_budget,
         visitor,
         wanted: inputs
             .iter()
@@ -61,24 +61,25 @@ pub(super) fn walk(
                 walk.unpack_and_visit("-", stdin.take().unwrap_or_else(|| Box::new(io::empty())), true)?;
             }
             Input::Bytes { name, bytes } => walk.unpack_and_visit(name, Box::new(*bytes), true)?,
-            Input::Path(path) => walk.read_named_path(path)?,
+            Input::Path(path) => walk.read_path_named_by_user(path)?,
         }
     }
     Ok(())
 }
 
-struct Walk<'w> {
-    unpacking: &'w Unpacking,
+struct InputWalker<'w> {
+    unpacking: &'w DecompressionBudget,
     visitor: &'w mut dyn FileVisitor,
-    /// All files that `-f` names. Such a file is read as a named one, and is not reported as skipped in its directory.
+    /// The canonical paths of all files that `-f` names. If such a file is also in a directory that is read, it is
+    /// passed over there without a warning.
     wanted: BTreeSet<PathBuf>,
     /// The files that `-f` named and that were read so far. `found` has the files that were read from directories.
     named: BTreeSet<PathBuf>,
     found: BTreeSet<PathBuf>,
 }
 
-impl Walk<'_> {
-    fn read_named_path(&mut self, path: &Path) -> Result<(), DumpError> {
+impl InputWalker<'_> {
+    fn read_path_named_by_user(&mut self, path: &Path) -> Result<(), DumpError> {
         let metadata = fs::metadata(path).map_err(|error| unreadable_error(path, error))?;
         if metadata.is_dir() {
             return self.read_directory(path);
@@ -96,12 +97,12 @@ impl Walk<'_> {
     }
 
     /// Reads all files below a directory, sorted by name.
-    fn read_directory(&mut self, named: &Path) -> Result<(), DumpError> {
-        let root = named
+    fn read_directory(&mut self, directory_path: &Path) -> Result<(), DumpError> {
+        let root = directory_path
             .canonicalize()
-            .map_err(|error| unreadable_error(named, error))?;
+            .map_err(|error| unreadable_error(directory_path, error))?;
         let mut files = 0;
-        let mut open_directories = vec![named.to_owned()];
+        let mut open_directories = vec![directory_path.to_owned()];
         while let Some(directory) = open_directories.pop() {
             let entries = fs::read_dir(&directory).map_err(|error| unreadable_error(&directory, error))?;
             let mut paths = Vec::new();
@@ -112,21 +113,21 @@ impl Walk<'_> {
             let mut inner = Vec::new();
             for path in paths {
                 let name = path.display().to_string();
-                let below = path.strip_prefix(named).unwrap_or(&path);
-                match classify_entry(&path, &root) {
-                    Ok(Entry::Directory) => inner.push(path),
+                let below = path.strip_prefix(directory_path).unwrap_or(&path);
+                match classify_directory_entry(&path, &root) {
+                    Ok(DirectoryEntryKind::Directory) => inner.push(path),
                     _ if path.canonicalize().is_ok_and(|real| self.wanted.contains(&real)) => files += 1,
-                    _ if is_auxiliary_bundle_file(&below.to_string_lossy()) => {
+                    _ if is_auxiliary_support_bundle_file(&below.to_string_lossy()) => {
                         files += 1;
-                        self.visitor.skip_auxiliary_file(&name);
+                        self.visitor.skip_auxiliary_support_bundle_file(&name);
                     }
-                    Ok(Entry::File(real)) => {
+                    Ok(DirectoryEntryKind::File(real)) => {
                         files += 1;
                         if self.visitor.should_open(&name) && self.found.insert(real) {
                             self.read_file_in_directory(&path, &name)?;
                         }
                     }
-                    Ok(Entry::Other(why)) => {
+                    Ok(DirectoryEntryKind::Other(why)) => {
                         self.visitor.skip_unreadable_file(&name, Skipped::NotRegular, why);
                     }
                     // A broken or circular link.
@@ -140,104 +141,112 @@ impl Walk<'_> {
         }
         if files == 0 {
             return Err(DumpError::NoFile {
-                directory: named.display().to_string(),
+                directory: directory_path.display().to_string(),
             });
         }
         Ok(())
     }
 
-    /// Opens a file of a directory. A document or a key is only searched for clues, so the user need not have access.
-    fn read_file_in_directory(&mut self, path: &Path, name: &str) -> Result<(), DumpError> {
+    /// Opens and reads a file that was found in a directory. If its name shows that it is no dump, such as a README or
+    /// a private key, a failure to open it is only a warning.
+    fn read_file_in_directory(&mut self, path: &Path, display_path: &str) -> Result<(), DumpError> {
         match self.open_and_read(path, false) {
-            Err(DumpError::Unreadable { source, .. }) if FileKind::of(name) == FileKind::Other => {
+            Err(DumpError::Unreadable { source, .. })
+                if FileKind::from_file_name(display_path) == FileKind::Other =>
+            {
                 self.visitor
-                    .skip_unreadable_file(name, Skipped::Broken, &source.to_string());
+                    .skip_unreadable_file(display_path, Skipped::Broken, &source.to_string());
                 Ok(())
             }
             read => read,
         }
     }
 
-    fn open_and_read(&mut self, path: &Path, is_given_directly: bool) -> Result<(), DumpError> {
+    fn open_and_read(&mut self, path: &Path, is_named_on_command_line: bool) -> Result<(), DumpError> {
         let opened = File::open(path).map_err(|error| unreadable_error(path, error))?;
-        self.unpack_and_visit(&path.display().to_string(), Box::new(opened), is_given_directly)
+        self.unpack_and_visit(
+            &path.display().to_string(),
+            Box::new(opened),
+            is_named_on_command_line,
+        )
     }
 
     fn unpack_and_visit(
         &mut self,
-        name: &str,
+        file_name: &str,
         source: Box<dyn Read + '_>,
-        is_given_directly: bool,
+        is_named_on_command_line: bool,
     ) -> Result<(), DumpError> {
         let visitor = &mut *self.visitor;
-        self.unpacking.unpack(name, source, &mut |unpacked| {
-            let Unpacked {
-                name,
-                text,
-                is_member,
-                unread,
-            } = unpacked;
-            let is_given_directly = is_given_directly && !is_member;
-            match unread {
-                Some(Unread::Packed(packing)) if is_given_directly => {
-                    Err(DumpError::Packed { file: name, packing })
-                }
-                Some(Unread::Packed(packing)) => {
-                    visitor.skip_unreadable_file(
-                        &name,
-                        Skipped::Packed,
-                        &format!("it is packed with {packing}, which is not read"),
-                    );
-                    Ok(())
-                }
-                Some(Unread::AfterEnd) => {
-                    visitor.note_bytes_after_archive(&name);
-                    Ok(())
-                }
-                Some(Unread::SideFile) => {
-                    visitor.skip_auxiliary_file(&name);
-                    Ok(())
-                }
-                _ if is_member && !visitor.should_open(&name) => Ok(()),
-                Some(Unread::NotRegular) => {
-                    visitor.skip_unreadable_file(&name, Skipped::NotRegular, NOT_REGULAR);
-                    Ok(())
-                }
-                None => visitor.read_text(FoundFile {
+        self.unpacking
+            .for_each_unpacked_file(file_name, source, &mut |unpacked| {
+                let UnpackedFile {
                     name,
                     text,
-                    is_given_directly,
-                }),
-            }
-        })
+                    is_member,
+                    unread,
+                } = unpacked;
+                let is_named_on_command_line = is_named_on_command_line && !is_member;
+                match unread {
+                    Some(UnreadReason::Packed(packing)) if is_named_on_command_line => {
+                        Err(DumpError::Packed { file: name, packing })
+                    }
+                    Some(UnreadReason::Packed(packing)) => {
+                        visitor.skip_unreadable_file(
+                            &name,
+                            Skipped::Packed,
+                            &format!("it is packed with {packing}, which is not read"),
+                        );
+                        Ok(())
+                    }
+                    Some(UnreadReason::AfterEnd) => {
+                        visitor.record_trailing_bytes_after_archive(&name);
+                        Ok(())
+                    }
+                    Some(UnreadReason::SideFile) => {
+                        visitor.skip_auxiliary_support_bundle_file(&name);
+                        Ok(())
+                    }
+                    _ if is_member && !visitor.should_open(&name) => Ok(()),
+                    Some(UnreadReason::NotRegular) => {
+                        visitor.skip_unreadable_file(&name, Skipped::NotRegular, NOT_REGULAR);
+                        Ok(())
+                    }
+                    None => visitor.read_file(FoundFile {
+                        name,
+                        text,
+                        is_named_on_command_line,
+                    }),
+                }
+            })
     }
 }
 
 const NOT_REGULAR: &str = "it is not a regular file";
 
-enum Entry {
+enum DirectoryEntryKind {
     Directory,
-    /// A regular file; its path without links.
+    /// A regular file, with its canonical path, in which symbolic links are resolved.
     File(PathBuf),
     Other(&'static str),
 }
 
-fn classify_entry(path: &Path, root: &Path) -> io::Result<Entry> {
+fn classify_directory_entry(path: &Path, walked_directory: &Path) -> io::Result<DirectoryEntryKind> {
     let metadata = fs::symlink_metadata(path)?;
     if metadata.is_dir() {
-        return Ok(Entry::Directory);
+        return Ok(DirectoryEntryKind::Directory);
     }
     let real = path.canonicalize()?;
-    if metadata.is_symlink() && !real.starts_with(root) {
-        return Ok(Entry::Other("it is a link out of the directory"));
+    if metadata.is_symlink() && !real.starts_with(walked_directory) {
+        return Ok(DirectoryEntryKind::Other("it is a link out of the directory"));
     }
     let target = fs::metadata(&real)?;
     Ok(if target.is_file() {
-        Entry::File(real)
+        DirectoryEntryKind::File(real)
     } else if target.is_dir() {
-        Entry::Other("it is a link to a directory")
+        DirectoryEntryKind::Other("it is a link to a directory")
     } else {
-        Entry::Other(NOT_REGULAR)
+        DirectoryEntryKind::Other(NOT_REGULAR)
     })
 }
 

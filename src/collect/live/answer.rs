@@ -27,11 +27,13 @@ use crate::collect::wire::{json, proto};
 /// some web page.
 pub(super) const LARGEST_SMALL_BODY: usize = 1 << 20;
 
-/// The most bytes that an answer may hold in memory without the lock of [`LargeBodyBuffer`].
+/// The most bytes of its body that a response may hold in memory on its own. For more it must lock the shared
+/// [`LargeBodyBuffer`].
 const LARGEST_UNLOCKED_BODY: usize = 2 << 20;
 
-/// The buffer for large bodies. Only the answer that has its lock may hold more than [`LARGEST_UNLOCKED_BODY`] in memory.
-/// The buffer is shared because the allocator gives freed memory back only later.
+/// The one buffer for large response bodies. Only the response that holds its lock may have more than
+/// [`LARGEST_UNLOCKED_BODY`] bytes in memory. The buffer is shared because the allocator gives freed memory back only
+/// later.
 pub(super) type LargeBodyBuffer = Arc<Mutex<Vec<u8>>>;
 
 /// The time at which a request must have ended, and the error to return after that time.
@@ -42,18 +44,18 @@ pub(super) struct Deadline {
 }
 
 impl Deadline {
-    pub(super) async fn enforce<T>(&self, work: impl Future<Output = T>) -> Result<T, RequestError> {
+    pub(super) async fn run_or_time_out<T>(&self, work: impl Future<Output = T>) -> Result<T, RequestError> {
         timeout_at(self.until, work).await.map_err(|_| self.error.clone())
     }
 }
 
-/// The deadline of one request, if it has its own, and that of the whole read.
-pub(super) struct TimeLimit {
+/// The deadline of one request, if it has its own, and the deadline for reading the whole cluster.
+pub(super) struct RequestDeadlines {
     pub(super) this_request: Option<Deadline>,
     pub(super) whole_read: Deadline,
 }
 
-impl TimeLimit {
+impl RequestDeadlines {
     pub(super) fn earliest(&self) -> &Deadline {
         let earlier = self
             .this_request
@@ -63,23 +65,23 @@ impl TimeLimit {
     }
 }
 
-/// An answer whose body is not read yet.
-pub(super) struct Answer {
+/// A successful response of the API server, whose body is read on demand.
+pub(super) struct ApiResponse {
     pub(super) encoding: Encoding,
     body: Body,
-    limit: TimeLimit,
-    /// The body so far, while it is small enough not to need the shared buffer.
+    limit: RequestDeadlines,
+    /// The part of the body that was read, until it grows large and moves to the buffer that all responses share.
     small_body: Vec<u8>,
     shared_buffer: LargeBodyBuffer,
     /// The lock on the shared buffer. It is taken once the body is large, and kept until the answer is dropped.
     buffer_lock: Option<OwnedMutexGuard<Vec<u8>>>,
 }
 
-impl Answer {
+impl ApiResponse {
     /// The next bytes of the body; `None` at its end.
     pub(super) async fn next_chunk(&mut self) -> Result<Option<Bytes>, RequestError> {
         loop {
-            match self.limit.earliest().enforce(self.body.frame()).await? {
+            match self.limit.earliest().run_or_time_out(self.body.frame()).await? {
                 None => return Ok(None),
                 Some(Err(error)) => return Err(RequestError::from_body_error(&error)),
                 Some(Ok(frame)) => {
@@ -94,31 +96,34 @@ impl Answer {
     /// The complete body; an error if it is longer than `max_bytes`.
     pub(super) async fn read_to_end(&mut self, max_bytes: usize) -> Result<&mut Vec<u8>, RequestError> {
         while let Some(chunk) = self.next_chunk().await? {
-            let length = self.buffer().len() + chunk.len();
+            let length = self.body_buffer().len() + chunk.len();
             if length > max_bytes {
                 return Err(RequestError::Garbled(format!(
                     "it is longer than {max_bytes} bytes"
                 )));
             }
-            self.lock_buffer_if_large(length).await?;
-            let buffer = self.buffer();
+            self.lock_shared_buffer_if_body_is_large(length).await?;
+            let buffer = self.body_buffer();
             if length > buffer.capacity() {
                 buffer.reserve_exact(length.next_power_of_two().min(max_bytes) - buffer.len());
             }
             buffer.extend_from_slice(&chunk);
         }
-        Ok(self.buffer())
+        Ok(self.body_buffer())
     }
 
-    /// Waits until `bytes_in_memory` bytes of the body may be in memory. Another answer causes the wait, so it does not count
-    /// against the time limit of this request.
-    pub(super) async fn lock_buffer_if_large(&mut self, bytes_in_memory: usize) -> Result<(), RequestError> {
+    /// Locks the buffer that all responses share if `bytes_in_memory` is large, so that only one large body is in memory
+    /// at a time. The wait is caused by another response, so it does not count against the time limit of this request.
+    pub(super) async fn lock_shared_buffer_if_body_is_large(
+        &mut self,
+        bytes_in_memory: usize,
+    ) -> Result<(), RequestError> {
         if bytes_in_memory > LARGEST_UNLOCKED_BODY && self.buffer_lock.is_none() {
             let asked = Instant::now();
             let mut buffer_lock = self
                 .limit
                 .whole_read
-                .enforce(Arc::clone(&self.shared_buffer).lock_owned())
+                .run_or_time_out(Arc::clone(&self.shared_buffer).lock_owned())
                 .await?;
             if let Some(this_request) = &mut self.limit.this_request {
                 this_request.until += asked.elapsed();
@@ -130,18 +135,18 @@ impl Answer {
         Ok(())
     }
 
-    fn buffer(&mut self) -> &mut Vec<u8> {
+    fn body_buffer(&mut self) -> &mut Vec<u8> {
         self.buffer_lock.as_deref_mut().unwrap_or(&mut self.small_body)
     }
 }
 
-/// Returns a successful response with its body unread, or reads an error to its end.
-pub(super) async fn from_response(
+/// Returns a successful response with its body unread. For any other response, reads the body and returns it as an error.
+pub(super) async fn accept_response_or_read_error(
     response: Response<Body>,
-    limit: TimeLimit,
+    limit: RequestDeadlines,
     shared_buffer: &LargeBodyBuffer,
     console: &Console,
-) -> Result<Answer, RequestError> {
+) -> Result<ApiResponse, RequestError> {
     let status = response.status();
     let headers = response.headers();
     let content_type = headers
@@ -151,9 +156,9 @@ pub(super) async fn from_response(
         .to_owned();
     let wait = headers
         .get(RETRY_AFTER)
-        .and_then(|value| retry_after(value.to_str().ok()?, Timestamp::now()));
-    let encoding = Encoding::of(&content_type);
-    let mut answer = Answer {
+        .and_then(|value| parse_retry_after_header(value.to_str().ok()?, Timestamp::now()));
+    let encoding = Encoding::from_content_type(&content_type);
+    let mut answer = ApiResponse {
         encoding: encoding.unwrap_or(Encoding::Json),
         body: response.into_body(),
         limit,
@@ -170,7 +175,7 @@ pub(super) async fn from_response(
         Err(fault @ (RequestError::TimedOut(_) | RequestError::RunTimedOut(_))) => return Err(fault),
         Err(_) => Vec::new(),
     };
-    log::body(console, encoding, &content_type, &body);
+    log::log_response_body(console, encoding, &content_type, &body);
     Err(error_from_response(
         status.as_u16(),
         &content_type,
@@ -239,25 +244,29 @@ fn html_title(page: &str) -> Option<String> {
 }
 
 /// The error for a redirect; `None` for every other response.
-pub(super) fn redirect_error(status: StatusCode, headers: &HeaderMap, asked: &Uri) -> Option<RequestError> {
+pub(super) fn error_if_redirect(
+    status: StatusCode,
+    headers: &HeaderMap,
+    requested_url: &Uri,
+) -> Option<RequestError> {
     if !status.is_redirection() {
         return None;
     }
     let location = headers.get(LOCATION)?.to_str().ok()?;
     Some(RequestError::OtherServer {
         code: status.as_u16(),
-        to: redirect_origin(location, asked)?,
+        to: url_origin_of_redirect_target(location, requested_url)?,
     })
 }
 
 /// The scheme, host and port of a redirect's `Location`. The rest is left out, because it may contain a secret.
-fn redirect_origin(location: &str, asked: &Uri) -> Option<String> {
-    let scheme = asked.scheme_str()?;
-    let whole = match location {
+fn url_origin_of_redirect_target(location_header: &str, requested_url: &Uri) -> Option<String> {
+    let scheme = requested_url.scheme_str()?;
+    let whole = match location_header {
         "" => return None,
         url if url.contains("://") => url.to_owned(),
         host if host.starts_with("//") => format!("{scheme}:{host}"),
-        _ => format!("{scheme}://{}", asked.authority()?),
+        _ => format!("{scheme}://{}", requested_url.authority()?),
     };
     let uri: Uri = whole.parse().ok()?;
     let port = uri.port_u16().map_or_default(|port| format!(":{port}"));
@@ -272,7 +281,7 @@ const HTTP_DATE_FORMATS: [&str; 3] = [
 ];
 
 /// The delay in a `Retry-After` header, given in seconds or as a date that is counted from now.
-pub(super) fn retry_after(value: &str, now: Timestamp) -> Option<Duration> {
+pub(super) fn parse_retry_after_header(value: &str, now: Timestamp) -> Option<Duration> {
     let value = value.trim();
     if !value.is_empty() && value.bytes().all(|byte| byte.is_ascii_digit()) {
         // A number that overflows is longer than any limit.
@@ -299,7 +308,7 @@ mod tests {
             panic!("no status")
         };
         assert_eq!(status.reason.as_deref(), Some("Forbidden"));
-        assert_eq!(status.user().as_deref(), Some("ann"));
+        assert_eq!(status.user_named_in_message().as_deref(), Some("ann"));
 
         // `Status{reason: "Expired"}` in its envelope.
         let mut body = proto::list::MAGIC.to_vec();
@@ -346,14 +355,14 @@ mod tests {
     fn what_is_no_success_is_never_an_answer() {
         for code in [201, 204, 206, 301, 302, 304] {
             let fault = error_from_response(code, "application/json", Some(Encoding::Json), None, b"{}");
-            assert_eq!(fault.code(), Some(code));
+            assert_eq!(fault.http_status_code(), Some(code));
         }
     }
 
     fn redirect_target(status: StatusCode, location: &str) -> Option<String> {
         let asked = Uri::from_static("https://k.example:6443/api/v1/nodes?limit=500");
         let headers = HeaderMap::from_iter([(LOCATION, location.parse().unwrap())]);
-        redirect_error(status, &headers, &asked).map(|fault| match fault {
+        error_if_redirect(status, &headers, &asked).map(|fault| match fault {
             RequestError::OtherServer { code, to } => format!("{code} {to}"),
             other => panic!("{other:?}"),
         })
@@ -389,7 +398,7 @@ mod tests {
 
     fn retry_after_seconds(value: &str) -> Option<u64> {
         let now = "1994-11-06T08:49:00Z".parse().unwrap();
-        retry_after(value, now).map(|wait| wait.as_secs())
+        parse_retry_after_header(value, now).map(|wait| wait.as_secs())
     }
 
     #[test]

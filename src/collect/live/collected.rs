@@ -4,13 +4,13 @@ use crate::collect::connect::request_error::RequestError;
 use crate::inventory::observed::{Cut, Listing};
 use crate::inventory::read_gap::{ReadFault, Sample, UnreadableObject};
 
-/// The result of reading a list.
-pub(super) struct Collected<T> {
-    /// The items that were decoded and not skipped.
+/// The items of a Kubernetes list request, gathered from all its pages, and the error if the list is incomplete.
+pub(super) struct CollectedList<T> {
+    /// The objects that were decoded and are needed for the check.
     pub(super) items: Vec<T>,
-    /// How many items the list held, those skipped included.
+    /// How many objects the server listed, including those that were not kept.
     pub(super) listed: usize,
-    /// Items that could not be read.
+    /// The listed objects that could not be decoded: their number, and a sample of them.
     pub(super) broken: Sample<UnreadableObject>,
     /// Why the list is incomplete.
     pub(super) fault: Option<RequestError>,
@@ -18,7 +18,7 @@ pub(super) struct Collected<T> {
     pub(super) version: Option<String>,
 }
 
-/// The counts of a [`Collected`] before a page, to which it is reset if the page must be read again.
+/// The item counts of a [`CollectedList`] before a page was read. The list is reset to them if that page must be read again.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Checkpoint {
     items: usize,
@@ -26,7 +26,7 @@ pub(super) struct Checkpoint {
     broken: usize,
 }
 
-impl<T> Default for Collected<T> {
+impl<T> Default for CollectedList<T> {
     fn default() -> Self {
         Self {
             items: Vec::new(),
@@ -38,17 +38,22 @@ impl<T> Default for Collected<T> {
     }
 }
 
-impl<T> Collected<T> {
-    /// Counts an item, and keeps it unless there are more than `max_items` already.
-    pub(super) fn add(&mut self, item: Result<Option<T>, Box<UnreadableObject>>, max_items: usize) {
+impl<T> CollectedList<T> {
+    /// Counts a listed item, and keeps it unless more than `max_items` are kept already. `Ok(None)` is an item that the
+    /// decoder has skipped.
+    pub(super) fn count_item_and_keep_if_room(
+        &mut self,
+        decoded_or_skipped: Result<Option<T>, Box<UnreadableObject>>,
+        max_items: usize,
+    ) {
         self.listed += 1;
-        match item {
+        match decoded_or_skipped {
             Ok(item) => self.items.extend(item.filter(|_| self.items.len() <= max_items)),
             Err(object) => self.broken.add(|| *object),
         }
     }
 
-    pub(super) fn checkpoint(&self) -> Checkpoint {
+    pub(super) fn checkpoint_for_rollback(&self) -> Checkpoint {
         Checkpoint {
             items: self.items.len(),
             listed: self.listed,
@@ -70,18 +75,22 @@ impl<T> Collected<T> {
     }
 }
 
-/// Converts a collected list to the inventory's form. If the list is of one `namespace`, that is recorded in its
-/// unreadable objects.
-pub(super) fn into_listing<T>(collected: Collected<T>, namespace: Option<&str>) -> Listing<T> {
-    let Collected {
+/// Converts a list from the server to a [`Listing`], the form that dumps and live clusters share. If the list is of one
+/// namespace, `listed_namespace` is recorded in its unreadable objects.
+pub(super) fn into_listing<T>(collected: CollectedList<T>, listed_namespace: Option<&str>) -> Listing<T> {
+    let CollectedList {
         items,
         listed,
         mut broken,
         fault,
         ..
     } = collected;
-    for object in broken.first_mut().iter_mut().filter(|_| namespace.is_some()) {
-        object.namespace = namespace.map(str::to_owned);
+    for object in broken
+        .kept_items_mut()
+        .iter_mut()
+        .filter(|_| listed_namespace.is_some())
+    {
+        object.namespace = listed_namespace.map(str::to_owned);
     }
     match fault {
         Some(fault) if listed == 0 => Listing::Failed(ReadFault::from(&fault)),

@@ -8,11 +8,11 @@ use futures_util::stream::{StreamExt, iter};
 use super::collected::into_listing;
 use super::encoding::PROTOBUF;
 use super::list::{JsonPage, ListSpec, read_list};
-use super::pods::pods_path;
+use super::pods::pods_api_path;
 use super::reader::ClusterReader;
-use super::selection::Query;
-use crate::collect::wire::daemon_set::SeenDaemonSet;
-use crate::collect::wire::{SeenPod, json, proto};
+use super::selection::PodQuery;
+use crate::collect::wire::daemon_set::DaemonSetWithSelector;
+use crate::collect::wire::{DecodedPod, json, proto};
 use crate::inventory::daemon_set::Rollout;
 use crate::inventory::observed::{Listing, Observed, ObservedPod, Owner};
 use crate::inventory::read_gap::{ReadGap, Resource};
@@ -23,15 +23,16 @@ const PAGE_SIZE: u32 = 10_000;
 /// The pods of this many DaemonSets are listed at once.
 const AT_ONCE: usize = 4;
 
-/// The pods of components that were found outside kube-system, and the gaps of those reads.
+/// The kube-proxy and cloud-controller-manager pods found outside kube-system, and what could not be read in the search.
 #[derive(Default)]
-pub(super) struct OutsidePods {
+pub(super) struct PodsOutsideKubeSystem {
     pods: Vec<ObservedPod>,
     gaps: Vec<ReadGap>,
 }
 
-impl OutsidePods {
-    /// Adds the pods to those of kube-system. If that list failed, its gap stands for all pods.
+impl PodsOutsideKubeSystem {
+    /// Adds these pods, and the failures in reading them, to `observed`. If the pods of kube-system could not be listed,
+    /// no pod is added: that failure stands for all pods.
     pub(super) fn add_to(self, observed: &mut Observed) {
         observed.gaps.extend(self.gaps);
         if let Listing::Read { items, listed, .. } = &mut observed.pods {
@@ -42,8 +43,8 @@ impl OutsidePods {
 }
 
 impl ClusterReader<'_> {
-    pub(super) async fn read_pods_outside_kube_system(&self) -> OutsidePods {
-        let mut all = OutsidePods::default();
+    pub(super) async fn read_component_pods_outside_kube_system(&self) -> PodsOutsideKubeSystem {
+        let mut all = PodsOutsideKubeSystem::default();
         if self.hosted.is_some() {
             return all;
         }
@@ -52,35 +53,37 @@ impl ClusterReader<'_> {
             query: "fieldSelector=metadata.namespace%21%3Dkube-system".to_owned(),
             kind: "DaemonSetList",
             accept: PROTOBUF,
-            pages: self.page_sizes(PAGE_SIZE),
-            protobuf: Box::new(|bytes| proto::members(bytes)?.daemon_set()),
-            json: JsonPage::List(Box::new(|text| json::members(text)?.daemon_set())),
+            pages: self.large_and_fallback_page_sizes(PAGE_SIZE),
+            protobuf: Box::new(|bytes| proto::split_object(bytes)?.decode_daemon_set_if_component()),
+            json: JsonPage::List(Box::new(|text| {
+                json::split_object(text)?.decode_daemon_set_if_component()
+            })),
         };
         let daemon_sets = into_listing(read_list(&self.requests, &spec, &Cell::default()).await, None);
         all.gaps = daemon_sets.unread(Resource::DaemonSets, None);
         let mut lists = iter(daemon_sets.items())
-            .map(|it| self.pods_of_daemon_set(it))
+            .map(|it| self.read_pods_of_daemon_set(it))
             .buffered(AT_ONCE);
-        while let Some(OutsidePods { pods, gaps }) = lists.next().await {
+        while let Some(PodsOutsideKubeSystem { pods, gaps }) = lists.next().await {
             all.pods.extend(pods);
             all.gaps.extend(gaps);
         }
         all
     }
 
-    async fn pods_of_daemon_set(
+    async fn read_pods_of_daemon_set(
         &self,
-        SeenDaemonSet { daemon_set, selector }: &SeenDaemonSet,
-    ) -> OutsidePods {
+        DaemonSetWithSelector { daemon_set, selector }: &DaemonSetWithSelector,
+    ) -> PodsOutsideKubeSystem {
         let (wanted, owner) = (&self.request.wanted, Owner::new("DaemonSet", &daemon_set.name));
         // The selectors of two DaemonSets may overlap.
-        let own = |pod: SeenPod| pod.kept().filter(|it| it.meta.owner.as_ref() == Some(&owner));
+        let own = |pod: DecodedPod| pod.kept().filter(|it| it.meta.owner.as_ref() == Some(&owner));
         let spec = ListSpec {
-            path: pods_path(&daemon_set.namespace),
-            query: Query::Labelled(selector.clone()).url_parameters(),
+            path: pods_api_path(&daemon_set.namespace),
+            query: PodQuery::Labelled(selector.clone()).url_parameters(),
             kind: "PodList",
             accept: PROTOBUF,
-            pages: self.page_sizes(PAGE_SIZE),
+            pages: self.large_and_fallback_page_sizes(PAGE_SIZE),
             protobuf: Box::new(|bytes| proto::pod(bytes, wanted, None).map(own)),
             json: JsonPage::List(Box::new(|text| json::pod(text, wanted, None).map(own))),
         };
@@ -99,7 +102,7 @@ impl ClusterReader<'_> {
             });
             (read.items, gap)
         };
-        OutsidePods {
+        PodsOutsideKubeSystem {
             pods,
             gaps: Vec::from_iter(gap),
         }

@@ -4,79 +4,85 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::inventory::daemon_set::reported_gaps;
+use crate::inventory::daemon_set::read_gaps_that_affect_report;
 use crate::inventory::observed::Observed;
 use crate::inventory::read_gap::{ReadFault, ReadGap};
 
-/// How often a read is repeated after a new 403. With the pauses in between, that takes about eight seconds.
+/// How often the cluster is read again after a request has newly got a 403. With the pauses in between, that takes about
+/// eight seconds.
 const RETRIES_AFTER_REFUSAL: u32 = 5;
-/// The pause after the first failed read. It doubles with each further one.
+/// The pause before the cluster is read again after a failure. It doubles with each further failure.
 pub(super) const FIRST_PAUSE: Duration = Duration::from_millis(250);
-/// The pause before a first read that was refused is repeated.
+/// The pause before the cluster is read again if the very first read got a 403.
 pub(super) const FIRST_READ_RETRY_PAUSE: Duration = Duration::from_secs(1);
 
-/// Remembers which reads have failed before, so that a result with a new failure is held back and read again.
+/// Remembers which requests failed in the previous read of a cluster, so that a read with a new failure is repeated
+/// instead of being reported.
 #[derive(Default)]
-pub(crate) struct Doubts {
-    /// The reads that were refused or that failed in the last result that was passed on; `None` before the first.
-    known_failures: Option<BTreeSet<(Failure, String)>>,
+pub(crate) struct ReadFailureHistory {
+    /// The requests that were forbidden or failed temporarily in the last accepted read of the cluster; `None` before the
+    /// first.
+    known_failures: Option<BTreeSet<(RetryableFailure, String)>>,
     retries: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Failure {
+enum RetryableFailure {
     Refused,
     Temporary,
 }
 
-pub(super) struct Doubt {
+pub(super) struct RereadReason {
     pub(super) why: String,
-    /// Whether the server did not accept the credential.
+    /// Whether a request failed because the API server did not accept the credential.
     pub(super) is_unauthorized: bool,
 }
 
-impl Doubts {
-    /// The reason to hold back a result and read again; `None` if the result is passed on. The first result of a run is
-    /// held back only once, and only for a 403, because there is no earlier result to show in its place.
-    pub(super) fn reason_to_withhold_result(&mut self, observed: &Observed) -> Option<Doubt> {
-        let lists = reported_gaps(observed).into_iter().filter_map(|gap| match gap {
-            ReadGap::Failed {
-                resource,
-                namespace,
-                fault,
-                ..
-            } => Some((format!("{resource:?} {namespace:?}"), fault)),
-            _ => None,
-        });
+impl ReadFailureHistory {
+    /// Why `observed` should be discarded and the cluster read again: a request has newly failed. `None` if it is
+    /// accepted. The first read of a run is repeated only once, and only for a 403, because there is no earlier result to
+    /// show in its place.
+    pub(super) fn reason_to_read_again(&mut self, observed: &Observed) -> Option<RereadReason> {
+        let lists = read_gaps_that_affect_report(observed)
+            .into_iter()
+            .filter_map(|gap| match gap {
+                ReadGap::Failed {
+                    resource,
+                    namespace,
+                    fault,
+                    ..
+                } => Some((format!("{resource:?} {namespace:?}"), fault)),
+                _ => None,
+            });
         let others = observed
             .extras
             .failed
             .iter()
             .map(|(list, fault)| (format!("{list:?}"), fault.clone()));
-        let failed: Vec<((Failure, String), ReadFault)> = lists
+        let failed: Vec<((RetryableFailure, String), ReadFault)> = lists
             .chain(others)
-            .filter_map(|(read, fault)| Some(((classify_fault(&fault)?, read), fault)))
+            .filter_map(|(read, fault)| Some(((classify_if_retryable(&fault)?, read), fault)))
             .collect();
-        let is_doubted = |read: &(Failure, String)| match (&self.known_failures, read.0) {
-            (None, Failure::Refused) => self.retries == 0,
-            (None, Failure::Temporary) => false,
-            (Some(known_failures), Failure::Refused) => {
+        let is_doubted = |read: &(RetryableFailure, String)| match (&self.known_failures, read.0) {
+            (None, RetryableFailure::Refused) => self.retries == 0,
+            (None, RetryableFailure::Temporary) => false,
+            (Some(known_failures), RetryableFailure::Refused) => {
                 !known_failures.contains(read) && self.retries < RETRIES_AFTER_REFUSAL
             }
-            (Some(known_failures), Failure::Temporary) => !known_failures.contains(read),
+            (Some(known_failures), RetryableFailure::Temporary) => !known_failures.contains(read),
         };
         if let Some(((kind, _), fault)) = failed
             .iter()
             .filter(|(read, _)| is_doubted(read))
             .max_by_key(|it| it.0.0)
         {
-            self.retries += u32::from(*kind == Failure::Refused);
-            return Some(Doubt {
+            self.retries += u32::from(*kind == RetryableFailure::Refused);
+            return Some(RereadReason {
                 why: match kind {
-                    Failure::Refused => {
+                    RetryableFailure::Refused => {
                         "a read is forbidden, as it is while kube-apiserver starts".to_owned()
                     }
-                    Failure::Temporary => format!("a read failed: {fault}"),
+                    RetryableFailure::Temporary => format!("a read failed: {fault}"),
                 },
                 is_unauthorized: matches!(fault, ReadFault::Status { code: 401, .. }),
             });
@@ -88,15 +94,15 @@ impl Doubts {
         None
     }
 
-    /// The pause before the cluster is read again if the result has a new 403, else `None`. This is for callers that use
-    /// no [`Follower`](super::Follower).
+    /// The pause before the cluster is read again if a request for `observed` has newly got a 403, else `None`. This is
+    /// for callers that read periodically without a [`ClusterFollower`](super::ClusterFollower).
     #[cfg(feature = "server")]
-    pub(crate) fn pause_before_retry(&mut self, observed: &Observed) -> Option<Duration> {
+    pub(crate) fn retry_pause_if_newly_forbidden(&mut self, observed: &Observed) -> Option<Duration> {
         let asked = self.retries;
-        self.reason_to_withhold_result(observed)?;
+        self.reason_to_read_again(observed)?;
         // Any other failure is the result of this read.
         (self.retries > asked).then(|| {
-            if self.has_no_result_yet() {
+            if self.is_before_first_accepted_read() {
                 FIRST_READ_RETRY_PAUSE
             } else {
                 FIRST_PAUSE * 2_u32.pow(asked)
@@ -104,23 +110,23 @@ impl Doubts {
         })
     }
 
-    pub(super) const fn has_no_result_yet(&self) -> bool {
+    pub(super) const fn is_before_first_accepted_read(&self) -> bool {
         self.known_failures.is_none()
     }
 
-    /// Forgets the known temporary failures. After the cluster was unreachable, only a result without such failures is up
-    /// to date.
+    /// Forgets which requests have failed temporarily, so that the same failure counts as new again. After the cluster was
+    /// unreachable, only a read without such failures is up to date.
     pub(super) fn forget_temporary_failures(&mut self) {
         if let Some(known_failures) = &mut self.known_failures {
-            known_failures.retain(|(kind, _)| *kind == Failure::Refused);
+            known_failures.retain(|(kind, _)| *kind == RetryableFailure::Refused);
         }
     }
 }
 
-/// Classifies a fault as a refusal or as temporary; `None` if a retry would not change it.
-const fn classify_fault(fault: &ReadFault) -> Option<Failure> {
+/// Classifies a failed request as forbidden (403) or as a temporary failure; `None` if a retry would not change it.
+const fn classify_if_retryable(fault: &ReadFault) -> Option<RetryableFailure> {
     match fault {
-        ReadFault::Status { code: 403, .. } => Some(Failure::Refused),
+        ReadFault::Status { code: 403, .. } => Some(RetryableFailure::Refused),
         ReadFault::Status {
             code: 401 | 429 | 500..,
             ..
@@ -129,7 +135,7 @@ const fn classify_fault(fault: &ReadFault) -> Option<Failure> {
         | ReadFault::TimedOut(_)
         | ReadFault::RunTimedOut(_)
         | ReadFault::Expired(_)
-        | ReadFault::NoConnection { .. } => Some(Failure::Temporary),
+        | ReadFault::NoConnection { .. } => Some(RetryableFailure::Temporary),
         ReadFault::Status { .. }
         | ReadFault::NotKubernetes { .. }
         | ReadFault::OtherServer { .. }

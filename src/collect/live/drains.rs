@@ -27,7 +27,7 @@ const PROTECTED_PHASES: &str = "status.phase!=Pending,status.phase!=Succeeded,st
 const LARGEST_PAGE: usize = 24 << 20;
 
 /// The few fields of a Pod that decide whether it can be evicted.
-type EvictedPod = Object<PodSpec, PodStatus>;
+type PodToEvict = Object<PodSpec, PodStatus>;
 
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -44,13 +44,13 @@ struct PodStatus {
 struct ListedBudget {
     name: String,
     selector: Selector,
-    /// The whole budget if it allows no disruption, else `None`.
+    /// The complete PodDisruptionBudget object, which is kept only if it allows no disruption.
     if_exhausted: Option<PodDisruptionBudget>,
 }
 
 impl ClusterReader<'_> {
     pub(super) async fn add_disruption_budgets(&self, extras: &mut Extras) {
-        let client = self.typed_client();
+        let client = self.client_for_typed_kube_api();
         let mut namespaces: BTreeMap<String, Vec<ListedBudget>> = BTreeMap::new();
         let keep = |mut budget: PodDisruptionBudget| {
             budget.metadata.managed_fields = None;
@@ -66,7 +66,7 @@ impl ClusterReader<'_> {
             }
         };
         let listed = self
-            .for_each_object(&Api::all(client.clone()), ListParams::default(), keep)
+            .for_each_listed_object(&Api::all(client.clone()), ListParams::default(), keep)
             .await;
         extras
             .failed
@@ -74,8 +74,8 @@ impl ClusterReader<'_> {
         namespaces
             .retain(|_, budgets| budgets.len() > 1 || budgets.iter().any(|it| it.if_exhausted.is_some()));
 
-        let followed =
-            iter(&namespaces).map(|(namespace, budgets)| self.blocking_budgets(&client, namespace, budgets));
+        let followed = iter(&namespaces)
+            .map(|(namespace, budgets)| self.budgets_blocking_eviction(&client, namespace, budgets));
         let found: Vec<_> = followed.buffered(AT_ONCE).collect().await;
         let fault = found.iter().find_map(|budgets| budgets.as_ref().err());
         extras
@@ -88,14 +88,14 @@ impl ClusterReader<'_> {
 
     /// The budgets of one namespace that block the eviction of a pod, each with the nodes of such pods. A budget blocks
     /// by allowing no disruption, or by selecting the same pod as another budget.
-    async fn blocking_budgets(
+    async fn budgets_blocking_eviction(
         &self,
         client: &Client,
         namespace: &str,
         budgets: &[ListedBudget],
     ) -> Result<Vec<Budget>, RequestError> {
         let mut held: BTreeMap<Vec<usize>, BTreeSet<String>> = BTreeMap::new();
-        let keep = |pod: EvictedPod| {
+        let keep = |pod: PodToEvict| {
             let Some(node) = &pod.spec.node_name else { return };
             let own: Vec<usize> = (0..budgets.len())
                 .filter(|&at| budgets[at].selector.matches(pod.labels()))
@@ -115,16 +115,16 @@ impl ClusterReader<'_> {
             [only] => &only.selector,
             _ => &Selector::default(),
         };
-        self.for_each_evicted_pod(client, namespace, selector, keep)
+        self.for_each_pod_a_drain_would_evict(client, namespace, selector, keep)
             .await?;
         let budget = |(set, nodes): (Vec<usize>, BTreeSet<String>)| {
             let mut names: Vec<String> = set.iter().map(|&at| budgets[at].name.clone()).collect();
             names.sort();
             let alone = budgets[set[0]].if_exhausted.as_ref().filter(|_| set.len() == 1);
             Budget {
-                is_plain: BudgetOperator::of_name(&names[0]).is_some()
-                    && alone.is_some_and(|it| managing_operator(it).is_none()),
-                is_uncounted: alone.is_some_and(cannot_count_pods),
+                is_plain: BudgetOperator::from_budget_name(&names[0]).is_some()
+                    && alone.is_some_and(|it| operator_that_created_budget(it).is_none()),
+                is_uncounted: alone.is_some_and(is_expected_pod_count_unknown),
                 namespace: namespace.to_owned(),
                 name: names.remove(0),
                 nodes: nodes.into_iter().collect(),
@@ -134,40 +134,40 @@ impl ClusterReader<'_> {
         Ok(held.into_iter().map(budget).collect())
     }
 
-    /// Calls `keep` for each selected pod that a drain would evict and that budgets apply to.
-    async fn for_each_evicted_pod(
+    /// Calls `visit` for each pod that matches `selector`, that a drain would evict, and that disruption budgets apply to.
+    async fn for_each_pod_a_drain_would_evict(
         &self,
         client: &Client,
         namespace: &str,
         selector: &Selector,
-        mut keep: impl FnMut(EvictedPod),
+        mut visit: impl FnMut(PodToEvict),
     ) -> Result<(), RequestError> {
         let namespace = super::request::percent_encoded(namespace);
         let pods = Api::namespaced_with(client.clone(), &namespace, &ApiResource::erase::<Pod>(&()));
         let selected = ListParams::default()
             .labels_from(selector)
             .fields(PROTECTED_PHASES);
-        let keep = |pod: EvictedPod| {
+        let keep = |pod: PodToEvict| {
             if !is_skipped_by_drain(&pod) {
-                keep(pod);
+                visit(pod);
             }
         };
-        self.for_each_object(&pods, selected, keep).await
+        self.for_each_listed_object(&pods, selected, keep).await
     }
 
-    /// Passes every object of a list to `keep`, page by page.
-    async fn for_each_object<K: Clone + Debug + DeserializeOwned>(
+    /// Passes every object of a list to `visit`, page by page.
+    async fn for_each_listed_object<K: Clone + Debug + DeserializeOwned>(
         &self,
         api: &Api<K>,
         mut params: ListParams,
-        mut keep: impl FnMut(K),
+        mut visit: impl FnMut(K),
     ) -> Result<(), RequestError> {
-        params.limit = Some(self.page_sizes(SMALL_PAGE).small).filter(|size| *size > 0);
+        params.limit = Some(self.large_and_fallback_page_sizes(SMALL_PAGE).small).filter(|size| *size > 0);
         let mut listed = 0;
-        while listed < self.requests.cap().max_objects_per_kind() {
-            let page = api.list(&params).await.map_err(request_error)?;
+        while listed < self.requests.object_cap().max_objects_per_kind() {
+            let page = api.list(&params).await.map_err(request_error_from_kube_error)?;
             listed += page.items.len().max(1);
-            page.items.into_iter().for_each(&mut keep);
+            page.items.into_iter().for_each(&mut visit);
             params.continue_token = page.metadata.continue_.filter(|token| !token.is_empty());
             if params.continue_token.is_none() {
                 return Ok(());
@@ -177,7 +177,7 @@ impl ClusterReader<'_> {
     }
 
     /// A client for kube's typed API whose requests get the same path prefix, time limits, retries and log as all others.
-    fn typed_client(&self) -> Client {
+    fn client_for_typed_kube_api(&self) -> Client {
         let requests = self.requests.clone();
         let send = move |request: http::Request<Body>| {
             let (requests, path) = (requests.clone(), request.uri().to_string());
@@ -190,7 +190,7 @@ impl ClusterReader<'_> {
     }
 }
 
-fn request_error(error: kube::Error) -> RequestError {
+fn request_error_from_kube_error(error: kube::Error) -> RequestError {
     let own = match error {
         kube::Error::Service(error) => error.downcast().ok(),
         _ => None,
@@ -211,11 +211,12 @@ fn pod_selector(budget: &PodDisruptionBudget) -> Option<Selector> {
     Selector::try_from(budget.spec.as_ref()?.selector.clone()?).ok()
 }
 
-/// The operator that manages a budget, if both the budget's name and the labels of its selector show it.
-fn managing_operator(budget: &PodDisruptionBudget) -> Option<BudgetOperator> {
+/// The Kubernetes operator that has created a PodDisruptionBudget, if both the budget's name and the labels of its
+/// selector show it.
+fn operator_that_created_budget(budget: &PodDisruptionBudget) -> Option<BudgetOperator> {
     let labels = budget.spec.as_ref()?.selector.as_ref()?.match_labels.as_ref()?;
-    BudgetOperator::of_name(&budget.name_any())
-        .filter(|it| labels.keys().any(|key| key.starts_with(it.domain())))
+    BudgetOperator::from_budget_name(&budget.name_any())
+        .filter(|it| labels.keys().any(|key| key.starts_with(it.label_key_prefix())))
 }
 
 /// Whether the budget's status belongs to an earlier spec.
@@ -227,10 +228,10 @@ fn allows_no_disruption(budget: &PodDisruptionBudget) -> bool {
     has_outdated_status(budget) || status_or_default(budget).disruptions_allowed <= Some(0)
 }
 
-/// Whether the budget needs the scale of its pods' owners, and the controller has found none: an owner, such as a Job,
-/// has no scale, or the pods have no owner. See `getExpectedPodCount` in pkg/controller/disruption/disruption.go of
-/// Kubernetes.
-fn cannot_count_pods(budget: &PodDisruptionBudget) -> bool {
+/// Whether the disruption controller cannot work out how many pods a budget expects. It needs the scale of the pods'
+/// owners for that, and an owner, such as a Job, has none, or the pods have no owner. See `getExpectedPodCount` in
+/// pkg/controller/disruption/disruption.go of Kubernetes.
+fn is_expected_pod_count_unknown(budget: &PodDisruptionBudget) -> bool {
     let needs_scale = budget.spec.as_ref().is_some_and(|spec| {
         spec.max_unavailable.is_some() || matches!(spec.min_available, Some(IntOrString::String(_)))
     });
@@ -244,7 +245,7 @@ fn cannot_count_pods(budget: &PodDisruptionBudget) -> bool {
 }
 
 /// Whether a drain leaves the pod alone, or the pod is already being deleted.
-fn is_skipped_by_drain(pod: &EvictedPod) -> bool {
+fn is_skipped_by_drain(pod: &PodToEvict) -> bool {
     pod.metadata.deletion_timestamp.is_some()
         || pod.annotations().contains_key(MIRROR)
         || pod
@@ -255,7 +256,7 @@ fn is_skipped_by_drain(pod: &EvictedPod) -> bool {
 
 /// Whether a budget that allows no disruption blocks the eviction of this pod. A pod that is not ready may still be
 /// evicted: <https://kubernetes.io/docs/tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy>.
-fn is_eviction_blocked_by_budget(pod: &EvictedPod, budget: &PodDisruptionBudget) -> bool {
+fn is_eviction_blocked_by_budget(pod: &PodToEvict, budget: &PodDisruptionBudget) -> bool {
     let mut conditions = pod
         .status
         .iter()

@@ -18,7 +18,7 @@ pub(super) enum Encoding {
 
 impl Encoding {
     /// The encoding of a `Content-Type`; `None` if the Kubernetes API does not use it.
-    pub(super) fn of(content_type: &str) -> Option<Self> {
+    pub(super) fn from_content_type(content_type: &str) -> Option<Self> {
         let essence = content_type.split(';').next().unwrap_or_default().trim();
         if essence.eq_ignore_ascii_case("application/vnd.kubernetes.protobuf") {
             Some(Self::Protobuf)
@@ -50,7 +50,11 @@ mod tests {
             ("text/html", None),
             ("", None),
         ] {
-            assert_eq!(Encoding::of(content_type), encoding, "{content_type}");
+            assert_eq!(
+                Encoding::from_content_type(content_type),
+                encoding,
+                "{content_type}"
+            );
         }
     }
 }

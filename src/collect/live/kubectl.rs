@@ -8,13 +8,13 @@ use std::time::Duration;
 use serde::Deserialize;
 use tokio::sync::OnceCell;
 
-use crate::collect::program::{self, ProcessGroup};
+use crate::collect::program::{self, ProcessGroupGuard};
 
 /// The time limit for `kubectl version`.
 const VERSION_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Asks kubectl for its version, once for all clusters and reads.
-pub(super) async fn version() -> Option<String> {
+pub(super) async fn local_kubectl_version() -> Option<String> {
     static VERSION: OnceCell<Option<String>> = OnceCell::const_new();
     // kubectl sets this for its plugins from 1.37 on.
     let path = std::env::var_os("KUBECTL_PATH").filter(|path| !path.is_empty());
@@ -25,8 +25,8 @@ pub(super) async fn version() -> Option<String> {
         .clone()
 }
 
-async fn run_kubectl_version(program: &OsStr, limit: Duration) -> Option<String> {
-    let mut command = tokio::process::Command::new(program::find(program).ok()?);
+async fn run_kubectl_version(program: &OsStr, time_limit: Duration) -> Option<String> {
+    let mut command = tokio::process::Command::new(program::find_executable(program).ok()?);
     command
         .args(["version", "--client", "-o", "json"])
         // Some wrappers of kubectl ask the current context for its version first, which may be another cluster.
@@ -44,9 +44,9 @@ async fn run_kubectl_version(program: &OsStr, limit: Duration) -> Option<String>
     let leader = child.id();
     let ended = std::pin::pin!(child.wait_with_output());
     // kubectl may be a script that starts other programs. All of them are ended at the time limit.
-    let group = ProcessGroup::new(leader);
-    let output = tokio::time::timeout(limit, ended).await.ok()?;
-    group.release();
+    let group = ProcessGroupGuard::new(leader);
+    let output = tokio::time::timeout(time_limit, ended).await.ok()?;
+    group.release_without_killing();
     let output = output.ok()?;
     output
         .status
@@ -54,7 +54,7 @@ async fn run_kubectl_version(program: &OsStr, limit: Duration) -> Option<String>
         .then(|| parse_client_version(&output.stdout))?
 }
 
-fn parse_client_version(answer: &[u8]) -> Option<String> {
+fn parse_client_version(kubectl_output: &[u8]) -> Option<String> {
     #[derive(Deserialize)]
     #[serde(rename_all = "camelCase")]
     struct KubectlOutput {
@@ -65,7 +65,7 @@ fn parse_client_version(answer: &[u8]) -> Option<String> {
     struct Version {
         git_version: String,
     }
-    let answer: KubectlOutput = serde_json::from_slice(answer).ok()?;
+    let answer: KubectlOutput = serde_json::from_slice(kubectl_output).ok()?;
     Some(answer.client_version.git_version).filter(|version| !version.is_empty())
 }
 

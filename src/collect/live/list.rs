@@ -8,11 +8,11 @@ use bytes::Bytes;
 use tokio::sync::oneshot;
 use tokio::task::JoinSet;
 
-use super::answer::Answer;
-use super::collected::{Checkpoint, Collected};
+use super::answer::ApiResponse;
+use super::collected::{Checkpoint, CollectedList};
 use super::encoding::Encoding;
 use super::log;
-use super::request::{Requests, Tries, percent_encoded};
+use super::request::{RequestSender, RetryCounter, percent_encoded};
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::wire::json;
 use crate::collect::wire::proto;
@@ -24,7 +24,8 @@ use crate::inventory::read_gap::UnreadableObject;
 /// error.
 const LARGEST_PAGE: usize = 24 << 20;
 
-/// The most bytes of a page in JSON while the large page size is used. After a longer page, small pages are requested.
+/// The most bytes of a JSON page that was requested with the large page size. A longer page is requested again with the
+/// small size.
 const LARGEST_JSON_OF_LARGE_PAGE: usize = 4 << 20;
 
 /// The most unreadable objects in a list. Reading stops after that, because such a list yields nothing and may have no
@@ -41,7 +42,7 @@ type DecodeProtobuf<'a, T> = Box<dyn Fn(Bytes) -> Result<Option<T>, Box<Unreadab
 /// Decodes one item of a list from its JSON text, like [`DecodeProtobuf`].
 type DecodeJson<'a, T> = Box<dyn Fn(&str) -> Result<Option<T>, Box<UnreadableObject>> + 'a>;
 
-/// How a page in JSON is decoded.
+/// How one page of a list response is decoded if it arrives as JSON: as a list of objects, or as a table.
 pub(super) enum JsonPage<'a, T> {
     /// The page is a list, whose items are decoded one by one.
     List(DecodeJson<'a, T>),
@@ -49,8 +50,8 @@ pub(super) enum JsonPage<'a, T> {
     Table(fn(&str, Option<&str>) -> T),
 }
 
-/// How many objects to ask for at a time; 0 asks for all. Pages are large: a server answers the first from its cache,
-/// but often reads further ones from etcd, which takes ten times as long.
+/// How many objects to request per page of a list; 0 requests all. The large size is tried first: a server answers the
+/// first page from its cache, but often reads further ones from etcd, which takes ten times as long.
 #[derive(Clone, Copy)]
 pub(super) struct PageSizes {
     pub(super) large: u32,
@@ -58,13 +59,13 @@ pub(super) struct PageSizes {
     pub(super) small: u32,
 }
 
-/// What to list, and how to decode its items.
+/// A Kubernetes list request: its URL, its page sizes, and how to decode its items.
 pub(super) struct ListSpec<'a, T> {
-    /// The path, without a query.
+    /// The API path of the list, such as `/api/v1/nodes`, without a query.
     pub(super) path: String,
-    /// The encoded parameters besides those for paging.
+    /// The URL-encoded query parameters, without `limit` and `continue`.
     pub(super) query: String,
-    /// The kind that the list must be of.
+    /// The `kind` that the response must have, such as `PodList`.
     pub(super) kind: &'static str,
     /// The `Accept` header of the requests.
     pub(super) accept: &'static str,
@@ -73,39 +74,40 @@ pub(super) struct ListSpec<'a, T> {
     pub(super) json: JsonPage<'a, T>,
 }
 
-/// The next page; its request may be running already.
+/// The continue token for a page of a list, and the request for that page if it was started early.
 #[derive(Default)]
 struct PageRequest {
     token: Option<String>,
-    running_request: Option<JoinSet<Result<Answer, RequestError>>>,
+    running_request: Option<JoinSet<Result<ApiResponse, RequestError>>>,
 }
 
-/// What to do when the head of a page shows that another one follows.
+/// Whether the next page of a list is requested, or only announced, as soon as the current page's continue token arrives.
 enum NextPage {
     /// The next page is requested at once.
     Ask,
-    /// The next page is not requested; the sender only reports that it exists.
+    /// The next page is not requested. The channel only tells the caller that there is one.
     Announce(Option<oneshot::Sender<()>>),
 }
 
-/// A list that is being read.
-struct Pager<'a, T> {
-    requests: &'a Requests,
+/// Reads a Kubernetes list page by page, and collects its items.
+struct ListPager<'a, T> {
+    requests: &'a RequestSender,
     spec: &'a ListSpec<'a, T>,
-    /// How many objects are asked for at a time.
+    /// How many objects are requested per page; 0 requests all at once.
     limit: u32,
     next_page: NextPage,
     progress_count: &'a Cell<usize>,
-    collected: Collected<T>,
+    collected: CollectedList<T>,
 }
 
-/// Reads a list, and counts its items in `progress_count`.
+/// Reads all pages of a list, and adds the number of its items to `items_read_for_progress`, which the progress line
+/// shows.
 pub(super) async fn read_list<T>(
-    requests: &Requests,
+    requests: &RequestSender,
     spec: &ListSpec<'_, T>,
-    progress_count: &Cell<usize>,
-) -> Collected<T> {
-    let mut pager = Pager::new(requests, spec, progress_count);
+    items_read_for_progress: &Cell<usize>,
+) -> CollectedList<T> {
+    let mut pager = ListPager::new(requests, spec, items_read_for_progress);
     for beginning in 1..=LIST_ATTEMPTS {
         pager.roll_back_to(Checkpoint::default());
         match pager.read_all_pages().await {
@@ -127,35 +129,39 @@ pub(super) async fn read_list<T>(
     pager.collected
 }
 
-/// Reads the first page of a list, and returns whether there are more. If so, `has_more` is notified as soon as
-/// the head of the page has arrived.
-pub(super) async fn read_first_page<T>(
-    requests: &Requests,
+/// Reads the first page of a list, and returns whether there are more. If so, `more_pages_signal` is notified early, as
+/// soon as the page's continue token has arrived.
+pub(super) async fn read_first_page_and_tell_if_more<T>(
+    requests: &RequestSender,
     spec: &ListSpec<'_, T>,
-    progress_count: &Cell<usize>,
-    has_more: oneshot::Sender<()>,
-) -> (Collected<T>, bool) {
-    let mut pager = Pager::new(requests, spec, progress_count);
-    pager.next_page = NextPage::Announce(Some(has_more));
-    let next = pager.read_page(PageRequest::default()).await;
+    items_read_for_progress: &Cell<usize>,
+    more_pages_signal: oneshot::Sender<()>,
+) -> (CollectedList<T>, bool) {
+    let mut pager = ListPager::new(requests, spec, items_read_for_progress);
+    pager.next_page = NextPage::Announce(Some(more_pages_signal));
+    let next = pager.read_page_and_request_next(PageRequest::default()).await;
     let has_more = matches!(next, Ok(Some(_)));
     pager.collected.fault = next.err();
     (pager.collected, has_more)
 }
 
-impl<'a, T> Pager<'a, T> {
-    fn new(requests: &'a Requests, spec: &'a ListSpec<'a, T>, progress_count: &'a Cell<usize>) -> Self {
+impl<'a, T> ListPager<'a, T> {
+    fn new(
+        requests: &'a RequestSender,
+        spec: &'a ListSpec<'a, T>,
+        items_read_for_progress: &'a Cell<usize>,
+    ) -> Self {
         Self {
             requests,
             spec,
             limit: spec.pages.large,
             next_page: NextPage::Ask,
-            progress_count,
-            collected: Collected::default(),
+            progress_count: items_read_for_progress,
+            collected: CollectedList::default(),
         }
     }
 
-    /// Removes the items that were added after a checkpoint, which will be read again.
+    /// Removes the items that were collected after `checkpoint`, because their pages will be read again.
     fn roll_back_to(&mut self, checkpoint: Checkpoint) {
         self.progress_count
             .set(self.progress_count.get() - (self.collected.listed - checkpoint.listed));
@@ -166,19 +172,24 @@ impl<'a, T> Pager<'a, T> {
         let mut next = Some(PageRequest::default());
         while let Some(page) = next {
             let has_token = page.token.is_some();
-            next = self.read_page(page).await.map_err(|fault| match fault.code() {
-                Some(410) if has_token => RequestError::Expired(1),
-                _ => fault,
+            next = self.read_page_and_request_next(page).await.map_err(|fault| {
+                match fault.http_status_code() {
+                    Some(410) if has_token => RequestError::Expired(1),
+                    _ => fault,
+                }
             })?;
         }
         Ok(())
     }
 
-    /// Reads one page, with retries, and returns the next one.
-    async fn read_page(&mut self, mut page: PageRequest) -> Result<Option<PageRequest>, RequestError> {
-        let mut path = self.page_path(page.token.as_deref());
-        let checkpoint = self.collected.checkpoint();
-        let mut tries = Tries::default();
+    /// Reads one page of the list, with retries. Returns the request for the next page; `None` after the last.
+    async fn read_page_and_request_next(
+        &mut self,
+        mut page: PageRequest,
+    ) -> Result<Option<PageRequest>, RequestError> {
+        let mut path = self.request_path_for_page(page.token.as_deref());
+        let checkpoint = self.collected.checkpoint_for_rollback();
+        let mut tries = RetryCounter::default();
         loop {
             let answer = match page.running_request.take() {
                 Some(mut running_request) => match running_request.join_next().await {
@@ -194,9 +205,13 @@ impl<'a, T> Pager<'a, T> {
             let token = page.token.as_deref();
             let is_held = answer.encoding == Encoding::Json && matches!(self.spec.json, JsonPage::List(_));
             let read = match (answer.encoding, &self.spec.json) {
-                (Encoding::Protobuf, _) => self.read_protobuf_page(answer, token).await,
-                (Encoding::Json, JsonPage::List(decode)) => self.read_json_page(answer, token, decode).await,
-                (Encoding::Json, JsonPage::Table(row)) => self.read_table_page(answer, token, *row).await,
+                (Encoding::Protobuf, _) => self.read_protobuf_page_and_request_next(answer, token).await,
+                (Encoding::Json, JsonPage::List(decode)) => {
+                    self.read_json_page_and_request_next(answer, token, decode).await
+                }
+                (Encoding::Json, JsonPage::Table(row)) => {
+                    self.read_table_page_and_request_next(answer, token, *row).await
+                }
             };
             match read {
                 Ok(next) => return Ok(next),
@@ -208,53 +223,55 @@ impl<'a, T> Pager<'a, T> {
                     };
                     if is_too_large && self.uses_large_pages() {
                         self.limit = self.spec.pages.small;
-                        path = self.page_path(page.token.as_deref());
+                        path = self.request_path_for_page(page.token.as_deref());
                     } else {
-                        self.requests.wait_before_retry(fault, &mut tries).await?;
+                        self.requests
+                            .wait_for_retry_or_return_error(fault, &mut tries)
+                            .await?;
                     }
                 }
             }
         }
     }
 
-    async fn read_protobuf_page(
+    async fn read_protobuf_page_and_request_next(
         &mut self,
-        mut answer: Answer,
-        token: Option<&str>,
+        mut answer: ApiResponse,
+        continue_token: Option<&str>,
     ) -> Result<Option<PageRequest>, RequestError> {
         let mut reader = ListReader::default();
         let mut next = None;
         let (mut bytes, listed) = (0, self.collected.listed);
         while let Some(chunk) = answer.next_chunk().await? {
             bytes += chunk.len();
-            answer.lock_buffer_if_large(reader.held()).await?;
+            answer.lock_shared_buffer_if_body_is_large(reader.held()).await?;
             reader.push(&chunk);
-            while let Some(part) = reader.part().map_err(garbled_error)? {
+            while let Some(part) = reader.part().map_err(malformed_response_error)? {
                 match part {
-                    Part::Kind(kind) => self.check_kind(Some(&String::from_utf8_lossy(&kind)))?,
+                    Part::Kind(kind) => self.check_list_kind(Some(&String::from_utf8_lossy(&kind)))?,
                     Part::Meta(meta) => {
-                        let (more, version) = proto::list_meta(meta).map_err(garbled_error)?;
+                        let (more, version) = proto::list_meta(meta).map_err(malformed_response_error)?;
                         self.collected.version = version;
 
-                        next = self.request_next_page(more, token)?;
+                        next = self.request_next_page(more, continue_token)?;
                     }
                     Part::Item(item) => {
                         self.collect_item_and_count_progress((self.spec.protobuf)(item));
-                        self.check_object_limits()?;
+                        self.fail_if_too_many_objects()?;
                     }
                 }
             }
         }
         // A server or a proxy ended the body too early, which counts as a broken connection.
         reader.finish().map_err(|_| RequestError::Cut)?;
-        self.log_page(Encoding::Protobuf, bytes, listed);
+        self.log_page_size(Encoding::Protobuf, bytes, listed);
         Ok(next)
     }
 
-    async fn read_json_page(
+    async fn read_json_page_and_request_next(
         &mut self,
-        mut answer: Answer,
-        token: Option<&str>,
+        mut answer: ApiResponse,
+        continue_token: Option<&str>,
         decode: &DecodeJson<'_, T>,
     ) -> Result<Option<PageRequest>, RequestError> {
         let largest = if self.uses_large_pages() {
@@ -267,18 +284,18 @@ impl<'a, T> Pager<'a, T> {
         let read = json::list(body, |text: &str| {
             self.collect_item_and_count_progress(decode(text));
         });
-        self.log_page(Encoding::Json, body.len(), listed);
-        let head = read.map_err(garbled_error)?;
-        self.check_kind(head.kind.as_deref())?;
+        self.log_page_size(Encoding::Json, body.len(), listed);
+        let head = read.map_err(malformed_response_error)?;
+        self.check_list_kind(head.kind.as_deref())?;
         self.collected.version = head.resource_version;
-        self.check_object_limits()?;
-        self.request_next_page(head.next, token)
+        self.fail_if_too_many_objects()?;
+        self.request_next_page(head.next, continue_token)
     }
 
-    async fn read_table_page(
+    async fn read_table_page_and_request_next(
         &mut self,
-        mut answer: Answer,
-        token: Option<&str>,
+        mut answer: ApiResponse,
+        continue_token: Option<&str>,
         item_from_name_and_node: fn(&str, Option<&str>) -> T,
     ) -> Result<Option<PageRequest>, RequestError> {
         let mut reader = TableReader::default();
@@ -287,7 +304,7 @@ impl<'a, T> Pager<'a, T> {
         while let Some(chunk) = answer.next_chunk().await? {
             bytes += chunk.len();
             if bytes > LARGEST_PAGE {
-                return Err(garbled_error(format_args!(
+                return Err(malformed_response_error(format_args!(
                     "it is longer than {LARGEST_PAGE} bytes"
                 )));
             }
@@ -295,12 +312,12 @@ impl<'a, T> Pager<'a, T> {
                 self.collect_item_and_count_progress(Ok(Some(item_from_name_and_node(name, node))));
             });
             next = self
-                .request_next_page(more.map_err(garbled_error)?, token)?
+                .request_next_page(more.map_err(malformed_response_error)?, continue_token)?
                 .or(next);
-            self.check_object_limits()?;
+            self.fail_if_too_many_objects()?;
         }
-        reader.finish().map_err(garbled_error)?;
-        self.log_page(Encoding::Json, bytes, listed);
+        reader.finish().map_err(malformed_response_error)?;
+        self.log_page_size(Encoding::Json, bytes, listed);
         Ok(next)
     }
 
@@ -308,56 +325,62 @@ impl<'a, T> Pager<'a, T> {
         self.limit > self.spec.pages.small
     }
 
-    fn collect_item_and_count_progress(&mut self, item: Result<Option<T>, Box<UnreadableObject>>) {
-        self.collected
-            .add(item, self.requests.cap().max_objects_per_kind());
+    fn collect_item_and_count_progress(
+        &mut self,
+        decoded_or_skipped: Result<Option<T>, Box<UnreadableObject>>,
+    ) {
+        self.collected.count_item_and_keep_if_room(
+            decoded_or_skipped,
+            self.requests.object_cap().max_objects_per_kind(),
+        );
         self.progress_count.set(self.progress_count.get() + 1);
     }
 
-    fn check_object_limits(&self) -> Result<(), RequestError> {
-        let cap = self.requests.cap();
+    fn fail_if_too_many_objects(&self) -> Result<(), RequestError> {
+        let cap = self.requests.object_cap();
         if self.collected.items.len() > cap.max_objects_per_kind() {
-            return Err(garbled_error(format_args!(
+            return Err(malformed_response_error(format_args!(
                 "it holds more objects than fit into {} MiB; raise --max-memory",
-                cap.mebibytes()
+                cap.memory_in_mebibytes()
             )));
         }
         if self.collected.broken.total() > MOST_UNREADABLE {
-            return Err(garbled_error(
+            return Err(malformed_response_error(
                 "it holds more than 200,000 objects that cannot be read",
             ));
         }
         Ok(())
     }
 
-    /// Logs the size of a page; `listed_before_page` objects were listed before it.
-    fn log_page(&self, encoding: Encoding, bytes: usize, listed_before_page: usize) {
-        let items = self.collected.listed - listed_before_page;
-        log::page_size(&self.requests.console, encoding, bytes, items);
+    /// Logs the size of a page; `item_count_before_page` objects were listed before it.
+    fn log_page_size(&self, encoding: Encoding, bytes: usize, item_count_before_page: usize) {
+        let items = self.collected.listed - item_count_before_page;
+        log::log_page_size(&self.requests.console, encoding, bytes, items);
     }
 
-    fn check_kind(&self, kind: Option<&str>) -> Result<(), RequestError> {
+    fn check_list_kind(&self, kind: Option<&str>) -> Result<(), RequestError> {
         match kind {
             Some(kind) if kind == self.spec.kind => Ok(()),
             Some(kind) => Err(RequestError::Garbled(format!(
                 "it is a {}, not a {}",
-                crate::text::excerpt(kind),
+                crate::text::short_escaped_excerpt(kind),
                 self.spec.kind
             ))),
             None => Err(RequestError::Garbled(format!("it is not a {}", self.spec.kind))),
         }
     }
 
-    /// Starts the request for the page of the continue token `next_token`, while the page of `current_token` is still being read.
+    /// Starts the request for the page of `next_continue_token`, while the page of `current_continue_token` is still being
+    /// read.
     fn request_next_page(
         &mut self,
-        next_token: Option<String>,
-        current_token: Option<&str>,
+        next_continue_token: Option<String>,
+        current_continue_token: Option<&str>,
     ) -> Result<Option<PageRequest>, RequestError> {
-        let Some(next_token) = next_token.filter(|next_token| !next_token.is_empty()) else {
+        let Some(next_token) = next_continue_token.filter(|next_token| !next_token.is_empty()) else {
             return Ok(None);
         };
-        if Some(next_token.as_str()) == current_token {
+        if Some(next_token.as_str()) == current_continue_token {
             return Err(RequestError::Garbled(
                 "its continue token leads back to the same page".to_owned(),
             ));
@@ -369,12 +392,12 @@ impl<'a, T> Pager<'a, T> {
             }
             return Ok(Some(PageRequest::default()));
         }
-        let path = self.page_path(Some(&next_token));
+        let path = self.request_path_for_page(Some(&next_token));
         let (requests, accept) = (self.requests.clone(), self.spec.accept);
         let mut running_request = JoinSet::new();
         running_request.spawn(async move {
             requests
-                .get_with_retries(&path, accept, &mut Tries::default())
+                .get_with_retries(&path, accept, &mut RetryCounter::default())
                 .await
         });
         Ok(Some(PageRequest {
@@ -383,7 +406,7 @@ impl<'a, T> Pager<'a, T> {
         }))
     }
 
-    fn page_path(&self, token: Option<&str>) -> String {
+    fn request_path_for_page(&self, continue_token: Option<&str>) -> String {
         let mut query = Vec::new();
         if !self.spec.query.is_empty() {
             query.push(self.spec.query.clone());
@@ -391,7 +414,7 @@ impl<'a, T> Pager<'a, T> {
         if self.limit > 0 {
             query.push(format!("limit={}", self.limit));
         }
-        if let Some(token) = token {
+        if let Some(token) = continue_token {
             query.push(format!("continue={}", percent_encoded(token)));
         }
         if query.is_empty() {
@@ -402,6 +425,6 @@ impl<'a, T> Pager<'a, T> {
     }
 }
 
-fn garbled_error(why: impl std::fmt::Display) -> RequestError {
+fn malformed_response_error(why: impl std::fmt::Display) -> RequestError {
     RequestError::Garbled(why.to_string())
 }

@@ -11,7 +11,7 @@ use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
 use super::encoding::Encoding;
 use crate::collect::connect::console::Console;
 use crate::collect::connect::request_error::RequestError;
-use crate::text::{excerpt, truncated, visible};
+use crate::text::{short_escaped_excerpt, truncated, visible};
 
 /// Headers whose value is a credential, whatever a server or a proxy puts into them.
 const CREDENTIAL_HEADERS: [&str; 5] = [
@@ -22,15 +22,15 @@ const CREDENTIAL_HEADERS: [&str; 5] = [
     "proxy-authenticate",
 ];
 
-/// The number of characters of a body that are shown.
+/// The most characters of a response body that are logged.
 const LONGEST_BODY: usize = 1_024;
 
-/// Schemes of `Authorization` that may be shown.
+/// The schemes of an `Authorization` header that stay visible in the log, while the credential after them is masked.
 const SCHEMES: [&str; 3] = ["bearer", "basic", "negotiate"];
 
 /// Logs a request that is about to be sent.
-pub(super) fn request(console: &Console, url: &str, accept: &str, headers: &[(HeaderName, HeaderValue)]) {
-    if !console.is_enabled(7) {
+pub(super) fn log_request(console: &Console, url: &str, accept: &str, headers: &[(HeaderName, HeaderValue)]) {
+    if !console.is_verbosity_at_least(7) {
         return;
     }
     let accept = HeaderValue::from_str(accept).ok();
@@ -40,18 +40,18 @@ pub(super) fn request(console: &Console, url: &str, accept: &str, headers: &[(He
     console.log(7, &format!("\"Request\" verb=\"GET\" url=\"{url}\"{headers}"));
 }
 
-/// Logs the response.
-pub(super) fn response(
+/// Logs the status or the error of a request from `-v=6` on, and the response headers from `-v=8` on.
+pub(super) fn log_response(
     console: &Console,
     url: &str,
     outcome: Result<(StatusCode, &HeaderMap), &RequestError>,
     took: Duration,
 ) {
-    if !console.is_enabled(6) {
+    if !console.is_verbosity_at_least(6) {
         return;
     }
     let (result, headers) = match outcome {
-        Ok((status, headers)) if console.is_enabled(8) => {
+        Ok((status, headers)) if console.is_verbosity_at_least(8) => {
             (format!("status=\"{status}\""), header_lines(headers.iter()))
         }
         Ok((status, _)) => (format!("status=\"{status}\""), String::new()),
@@ -64,9 +64,14 @@ pub(super) fn response(
     );
 }
 
-/// Logs the body, if it can be shown safely.
-pub(super) fn body(console: &Console, encoding: Option<Encoding>, content_type: &str, bytes: &[u8]) {
-    if !console.is_enabled(8) {
+/// Logs a response body from `-v=8` on: the masked beginning of JSON or plain text, and only the size of anything else.
+pub(super) fn log_response_body(
+    console: &Console,
+    encoding: Option<Encoding>,
+    content_type: &str,
+    bytes: &[u8],
+) {
+    if !console.is_verbosity_at_least(8) {
         return;
     }
     if encoding != Some(Encoding::Json) && !content_type.starts_with("text/plain") {
@@ -80,19 +85,19 @@ pub(super) fn body(console: &Console, encoding: Option<Encoding>, content_type: 
             &format!(
                 "\"Response Body\" bytes={} contentType=\"{}\"",
                 bytes.len(),
-                excerpt(kind)
+                short_escaped_excerpt(kind)
             ),
         );
         return;
     }
     // Masked before it is cut, or half of a secret could remain.
-    let text = console.mask(&String::from_utf8_lossy(bytes));
+    let text = console.mask_credentials(&String::from_utf8_lossy(bytes));
     let body = truncated(&text, LONGEST_BODY);
     console.log(8, &format!("\"Response Body\" body={}", visible(&body)));
 }
 
-/// Logs the size of a page.
-pub(super) fn page_size(console: &Console, encoding: Encoding, bytes: usize, items: usize) {
+/// Logs the bytes and the number of items in one page of a list, from `-v=8` on.
+pub(super) fn log_page_size(console: &Console, encoding: Encoding, bytes: usize, items: usize) {
     let kind = match encoding {
         Encoding::Protobuf => "protobuf",
         Encoding::Json => "JSON",
@@ -111,7 +116,7 @@ fn header_lines<'a>(headers: impl Iterator<Item = (&'a HeaderName, &'a HeaderVal
         let value = if is_hidden {
             masked_header_value(name, &text)
         } else {
-            excerpt(&text)
+            short_escaped_excerpt(&text)
         };
         format!("\n\t{name}: {value}")
     });
@@ -153,7 +158,7 @@ mod tests {
     fn logged(verbosity: i32, write: impl FnOnce(&Console)) -> String {
         let buffer = Buffer::default();
         let console = Console::to(verbosity, Box::new(buffer.clone()));
-        console.add_secrets([SecretString::new("s3cret-token")]);
+        console.add_secrets_to_mask([SecretString::new("s3cret-token")]);
         write(&console);
         let logged = String::from_utf8(buffer.0.lock().unwrap().clone()).unwrap();
         let text = |line: &str| line.split_once("] ").map_or(line, |(_, text)| text).to_owned();
@@ -199,7 +204,7 @@ mod tests {
             header("authorization", "Bearer s3cret"),
             header("user-agent", "it's me"),
         ];
-        let ask = |console: &Console| request(console, "https://x/a?b='c'", "application/json", &headers);
+        let ask = |console: &Console| log_request(console, "https://x/a?b='c'", "application/json", &headers);
         assert_eq!(logged(6, ask), "");
         assert_eq!(
             logged(8, ask),
@@ -210,8 +215,9 @@ mod tests {
 
     #[test]
     fn a_body_is_shown_on_one_line_of_limited_length() {
-        let show =
-            |text: String| move |console: &Console| body(console, Some(Encoding::Json), "", text.as_bytes());
+        let show = |text: String| {
+            move |console: &Console| log_response_body(console, Some(Encoding::Json), "", text.as_bytes())
+        };
         assert_eq!(logged(7, show("{}".to_owned())), "");
         assert_eq!(
             logged(8, show("{\n  \"a\": \"\u{1b}[31m\"\n}".to_owned())),
@@ -225,21 +231,22 @@ mod tests {
     fn no_part_of_a_secret_remains_at_the_cut() {
         let text = format!("{}s3cret-token", "x".repeat(1_020));
         let logged = logged(8, |console| {
-            body(console, Some(Encoding::Json), "", text.as_bytes());
+            log_response_body(console, Some(Encoding::Json), "", text.as_bytes());
         });
         assert!(logged.ends_with("xxx<mas…"), "{logged}");
     }
 
     #[test]
     fn pages_and_protobuf_show_only_their_size() {
-        let login = |console: &Console| body(console, None, "text/html", b"<input value=s3cret>");
+        let login =
+            |console: &Console| log_response_body(console, None, "text/html", b"<input value=s3cret>");
         assert_eq!(
             logged(10, login),
             "\"Response Body\" bytes=20 contentType=\"text/html\""
         );
-        let plain = |console: &Console| body(console, None, "text/plain", b"no");
+        let plain = |console: &Console| log_response_body(console, None, "text/plain", b"no");
         assert_eq!(logged(8, plain), "\"Response Body\" body=no");
-        let list = |console: &Console| page_size(console, Encoding::Protobuf, 1_234, 5);
+        let list = |console: &Console| log_page_size(console, Encoding::Protobuf, 1_234, 5);
         assert_eq!(
             logged(8, list),
             "\"Response Body\" bytes=1234 encoding=\"protobuf\" items=5"

@@ -30,7 +30,7 @@ mod store;
 mod watch;
 
 #[cfg(feature = "server")]
-pub(crate) use doubts::Doubts;
-pub(crate) use follow::Follower;
+pub(crate) use doubts::ReadFailureHistory;
+pub(crate) use follow::ClusterFollower;
 pub(crate) use reader::LiveSource;
-pub use reader::{LiveRequest, observe};
+pub use reader::{ClusterReadRequest, observe};

@@ -5,19 +5,20 @@
 use compact_str::CompactString;
 use foldhash::{HashMap, HashSet};
 
-use crate::collect::cap::Cap;
-use crate::collect::wire::SeenPod;
+use crate::collect::cap::ObjectCountCap;
+use crate::collect::wire::DecodedPod;
 use crate::inventory::observed::{Listing, Observed};
 use crate::inventory::read_gap::ReadGap;
 use crate::inventory::unlisted;
 
-/// The pods that belong to no component, by name. The value is the pod's node, if it is a running pod of a `DaemonSet`.
+/// The pods of kube-system that run no Kubernetes component, by name. The value is the pod's node, if it is a running pod
+/// of a DaemonSet.
 #[derive(Debug, Default)]
-pub(super) struct OtherPods(HashMap<CompactString, Option<CompactString>>);
+pub(super) struct NonComponentPods(HashMap<CompactString, Option<CompactString>>);
 
-impl OtherPods {
-    pub(super) fn add(&mut self, pod: &SeenPod, cap: Cap) {
-        if let SeenPod::PassedOver { meta, shown_node } = pod
+impl NonComponentPods {
+    pub(super) fn add_if_not_component(&mut self, pod: &DecodedPod, cap: ObjectCountCap) {
+        if let DecodedPod::PassedOver { meta, shown_node } = pod
             && self.0.len() < cap.max_objects_per_kind()
         {
             self.0
@@ -25,21 +26,21 @@ impl OtherPods {
         }
     }
 
-    pub(super) fn remove(&mut self, name: &str) {
-        self.0.remove(name);
+    pub(super) fn remove(&mut self, pod_name: &str) {
+        self.0.remove(pod_name);
     }
 
     pub(super) fn len(&self) -> usize {
         self.0.len()
     }
 
-    pub(super) fn node_of(&self, name: &str) -> Option<CompactString> {
-        self.0.get(name)?.clone()
+    pub(super) fn node_of_daemon_set_pod(&self, pod_name: &str) -> Option<CompactString> {
+        self.0.get(pod_name)?.clone()
     }
 
-    /// The gap for nodes that have pods but are missing from the list of nodes. An incomplete or empty list of nodes is a
-    /// gap by itself.
-    pub(super) fn gap_for_unlisted_nodes(&self, observed: &Observed) -> Option<ReadGap> {
+    /// Reports as missing data the nodes that run pods but are not in the list of Nodes. `None` if there are none, or if
+    /// that list is incomplete or empty, which is reported separately.
+    pub(super) fn gap_for_nodes_missing_from_node_list(&self, observed: &Observed) -> Option<ReadGap> {
         let Listing::Read {
             items,
             cut: None,
@@ -55,7 +56,9 @@ impl OtherPods {
         let listed: HashSet<&str> = items.iter().map(|node| node.meta.name.as_str()).collect();
         let shown = self.0.values().flatten().map(CompactString::as_str);
         let nodes =
-            unlisted::find_unlisted_nodes(observed.pods.items().iter(), shown, |name| listed.contains(name));
-        unlisted::unlisted_gap_of_cluster(nodes, items.len())
+            unlisted::nodes_with_pods_but_no_node_object(observed.pods.items().iter(), shown, |name| {
+                listed.contains(name)
+            });
+        unlisted::gap_for_nodes_missing_from_live_list(nodes, items.len())
     }
 }

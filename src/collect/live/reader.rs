@@ -6,18 +6,18 @@ use std::time::Duration;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};
 
-use super::collected::{Collected, into_listing};
-use super::daemon_sets::OutsidePods;
+use super::collected::{CollectedList, into_listing};
+use super::daemon_sets::PodsOutsideKubeSystem;
 use super::kubectl;
 use super::list::PageSizes;
-use super::other_pods::OtherPods;
-use super::request::Requests;
-use super::selection::Query;
+use super::other_pods::NonComponentPods;
+use super::request::RequestSender;
+use super::selection::PodQuery;
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::connect::{ConnectError, Connection, run_until_ctrl_c};
 use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::k0s::is_k0s;
-use crate::inventory::labels::{OPENSHIFT, Wanted};
+use crate::inventory::labels::{OPENSHIFT, WantedMetadataKeys};
 use crate::inventory::observed::{Observed, ObservedLease, ObservedNode, ObservedPod, Origin, VersionAnswer};
 use crate::run_flags::RunFlags;
 
@@ -35,28 +35,28 @@ pub struct LiveSource {
     pub nodes_out_of_reach: bool,
 }
 
-/// Reads the cluster. What is refused, missing or failing becomes a gap and the rest is read; an error means
-/// that nothing at all could be read.
+/// Reads a live cluster once. A request that is forbidden or fails is recorded as missing data, and the other requests go
+/// on; an error means that nothing at all could be read.
 pub fn observe(
     connection: &Connection,
-    request: &LiveRequest,
+    request: &ClusterReadRequest,
 ) -> Result<(Observed, LiveSource), ConnectError> {
     let within = connection.limits.run.saturating_sub(connection.time_spent);
-    let read = read(connection, request, within)?;
-    let source = LiveSource::of(connection, read.nodes_out_of_reach);
+    let read = read_cluster_once(connection, request, within)?;
+    let source = LiveSource::from_connection(connection, read.nodes_out_of_reach);
     Ok((read.observed, source))
 }
 
-pub(super) fn read(
+pub(super) fn read_cluster_once(
     connection: &Connection,
-    request: &LiveRequest,
+    request: &ClusterReadRequest,
     time_limit: Duration,
 ) -> Result<ClusterRead, ConnectError> {
     let read = connection.runtime.block_on(run_until_ctrl_c(async {
-        let requests = Requests::new(connection, Instant::now() + time_limit);
+        let requests = RequestSender::new(connection, Instant::now() + time_limit);
         let reader = ClusterReader::new(connection, requests, request);
         tokio::select! {
-            read = reader.read() => read,
+            read = reader.read_cluster() => read,
             () = reader.show_progress() => unreachable!("progress is shown until the reading ends"),
         }
     }));
@@ -65,13 +65,13 @@ pub(super) fn read(
 }
 
 impl LiveSource {
-    pub(super) fn of(connection: &Connection, nodes_out_of_reach: bool) -> Self {
+    pub(super) fn from_connection(connection: &Connection, is_node_list_unavailable: bool) -> Self {
         Self {
             context: connection.context.clone(),
             elsewhere: connection.elsewhere.clone(),
             api_server: connection.api_server(),
             connection: connection.flags.clone(),
-            nodes_out_of_reach,
+            nodes_out_of_reach: is_node_list_unavailable,
         }
     }
 }
@@ -79,15 +79,15 @@ impl LiveSource {
 /// A page size that is enough for a small cluster, and small enough to hold in memory as JSON.
 pub(super) const SMALL_PAGE: u32 = 500;
 
-/// What to read of the cluster.
+/// The options for reading a live cluster: which data is wanted, and which versions are given by flags instead.
 #[derive(Clone, Debug)]
-pub struct LiveRequest {
+pub struct ClusterReadRequest {
     /// The namespace of a hosted control plane: the value of `-n`, if that is not kube-system.
     pub hosted: Option<String>,
     /// `--chunk-size`: the size of every page; 0 asks for no pages.
     pub chunk_size: Option<u32>,
-    /// Labels and annotations to keep.
-    pub wanted: Wanted,
+    /// The labels and annotations that are kept of each object; all others are dropped while it is decoded.
+    pub wanted: WantedMetadataKeys,
     /// `--kubectl-version`: takes the place of asking the local kubectl.
     pub kubectl_version: Option<String>,
     /// `--server-version`: takes the place of `/version`.
@@ -101,63 +101,67 @@ pub(super) struct ClusterRead {
     pub(super) observed: Observed,
     /// Whether the server answered, but could not list its nodes.
     pub(super) nodes_out_of_reach: bool,
-    /// The lists, each with its resource version; `None` if one is incomplete or has no version.
-    pub(super) versions: Option<Vec<(List, String)>>,
-    /// The query for the pods that must be watched.
-    pub(super) watched_pods: Query,
-    pub(super) other_pods: OtherPods,
+    /// The resource version from which each list can be watched; `None` if a list is incomplete or has no version.
+    pub(super) versions: Option<Vec<(WatchedList, String)>>,
+    /// The selector for the watch of pods. It may exclude large workloads that run no Kubernetes component.
+    pub(super) watched_pods: PodQuery,
+    pub(super) other_pods: NonComponentPods,
 }
 
-/// A list that can be watched.
+/// The kind of objects in a list that is kept up to date by a watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum List {
+pub(super) enum WatchedList {
     Nodes,
     Pods,
     Leases,
 }
 
-impl List {
-    fn with_resource_version_if_complete<T>(self, collected: &Collected<T>) -> Option<(Self, String)> {
+impl WatchedList {
+    fn with_resource_version_if_complete<T>(self, collected: &CollectedList<T>) -> Option<(Self, String)> {
         let is_complete = collected.fault.is_none() && collected.broken.is_empty();
         Some((self, collected.version.clone().filter(|_| is_complete)?))
     }
 }
 
-/// Makes all requests for reading a cluster once.
+/// Sends the API requests for one complete read of a live cluster: its version, Nodes, Pods, Leases and related objects.
 pub(super) struct ClusterReader<'a> {
     pub(super) connection: &'a Connection,
-    pub(super) requests: Requests,
-    pub(super) request: &'a LiveRequest,
+    pub(super) requests: RequestSender,
+    pub(super) request: &'a ClusterReadRequest,
     pub(super) hosted: Option<&'a str>,
     pub(super) nodes_seen: Cell<usize>,
     pub(super) pods_seen: Cell<usize>,
-    pub(super) watched_pods: Cell<Query>,
-    pub(super) other_pods: RefCell<OtherPods>,
+    pub(super) watched_pods: Cell<PodQuery>,
+    pub(super) other_pods: RefCell<NonComponentPods>,
 }
 
 impl<'a> ClusterReader<'a> {
-    pub(super) fn new(connection: &'a Connection, requests: Requests, request: &'a LiveRequest) -> Self {
+    pub(super) fn new(
+        connection: &'a Connection,
+        request_sender: RequestSender,
+        request: &'a ClusterReadRequest,
+    ) -> Self {
         let hosted = request.hosted.as_deref();
         Self {
             connection,
-            requests,
+            requests: request_sender,
             request,
             hosted: hosted.filter(|name| *name != COMPONENT_NAMESPACE),
             nodes_seen: Cell::default(),
             pods_seen: Cell::default(),
-            watched_pods: Cell::new(Query::All),
+            watched_pods: Cell::new(PodQuery::All),
             other_pods: RefCell::default(),
         }
     }
 
-    pub(super) async fn read(&self) -> Result<ClusterRead, ConnectError> {
-        let kubectl = self.spawn_kubectl_version();
+    pub(super) async fn read_cluster(&self) -> Result<ClusterRead, ConnectError> {
+        let kubectl = self.spawn_kubectl_version_lookup();
         let (version, nodes, pods, leases, outside) = tokio::join!(
-            self.read_version(),
+            self.read_server_version(),
             self.read_nodes(),
             self.read_component_pods(),
-            self.read_leases(),
-            self.read_pods_outside_kube_system(),
+            self.read_apiserver_leases(),
+            self.read_component_pods_outside_kube_system(),
         );
         self.fail_if_nothing_read(version.as_ref(), nodes.as_ref(), &pods, leases.as_ref())?;
         let nodes_out_of_reach = nodes.as_ref().is_some_and(|nodes| {
@@ -170,11 +174,11 @@ impl<'a> ClusterReader<'a> {
         let versions = [
             nodes
                 .as_ref()
-                .map(|nodes| List::Nodes.with_resource_version_if_complete(nodes)),
-            Some(List::Pods.with_resource_version_if_complete(&pods)),
+                .map(|nodes| WatchedList::Nodes.with_resource_version_if_complete(nodes)),
+            Some(WatchedList::Pods.with_resource_version_if_complete(&pods)),
             leases
                 .as_ref()
-                .map(|leases| List::Leases.with_resource_version_if_complete(leases)),
+                .map(|leases| WatchedList::Leases.with_resource_version_if_complete(leases)),
         ];
         let mut observed = Observed {
             origin: Origin::Live,
@@ -193,13 +197,15 @@ impl<'a> ClusterReader<'a> {
             .await;
         observed.kubectl = kubectl.join_all().await.pop().flatten();
         let other_pods = self.other_pods.take();
-        observed.gaps.extend(other_pods.gap_for_unlisted_nodes(&observed));
+        observed
+            .gaps
+            .extend(other_pods.gap_for_nodes_missing_from_node_list(&observed));
         Ok(ClusterRead {
             observed,
             other_pods,
             nodes_out_of_reach,
             versions: versions.into_iter().flatten().collect(),
-            watched_pods: self.watched_pods.replace(Query::All),
+            watched_pods: self.watched_pods.replace(PodQuery::All),
         })
     }
 
@@ -207,33 +213,34 @@ impl<'a> ClusterReader<'a> {
     /// OpenShift, the controllers of k0s, and the disruption budgets.
     pub(super) async fn read_unwatched_data_into(
         &self,
-        version: Option<Result<VersionAnswer, RequestError>>,
-        outside: OutsidePods,
+        version_response: Option<Result<VersionAnswer, RequestError>>,
+        pods_outside_kube_system: PodsOutsideKubeSystem,
         observed: &mut Observed,
     ) {
-        outside.add_to(observed);
-        if let Some(version) = version {
-            self.add_server_versions(version, observed).await;
+        pods_outside_kube_system.add_to(observed);
+        if let Some(version) = version_response {
+            self.add_versions_of_apiservers(version, observed).await;
         }
         let openshift = |node: &ObservedNode| node.meta.label(OPENSHIFT).is_some();
         if observed.nodes.items().iter().any(openshift) {
-            self.add_openshift_objects(observed).await;
+            self.read_openshift_objects_into(observed).await;
         }
         if self.hosted.is_none() && is_k0s(observed) {
-            self.add_k0s_controllers(&mut observed.extras).await;
+            self.read_k0s_controllers_into(&mut observed.extras).await;
         }
         if self.hosted.is_none() && self.request.check_drains {
             self.add_disruption_budgets(&mut observed.extras).await;
         }
     }
 
-    /// An error if nothing was read and no request was forbidden: then there is no cluster to judge.
+    /// Fails if every request has failed without returning anything, and none with a 403: then there is no cluster to
+    /// check.
     fn fail_if_nothing_read(
         &self,
         version: Option<&Result<VersionAnswer, RequestError>>,
-        nodes: Option<&Collected<ObservedNode>>,
-        pods: &Collected<ObservedPod>,
-        leases: Option<&Collected<ObservedLease>>,
+        nodes: Option<&CollectedList<ObservedNode>>,
+        pods: &CollectedList<ObservedPod>,
+        leases: Option<&CollectedList<ObservedLease>>,
     ) -> Result<(), ConnectError> {
         let outcomes = [
             version.map(|it| it.as_ref().err()),
@@ -244,7 +251,7 @@ impl<'a> ClusterReader<'a> {
         let mut faults = Vec::new();
         for outcome in outcomes.into_iter().flatten() {
             match outcome {
-                Some(fault) if fault.code() != Some(403) => faults.push(fault),
+                Some(fault) if fault.http_status_code() != Some(403) => faults.push(fault),
                 _ => return Ok(()),
             }
         }
@@ -258,7 +265,7 @@ impl<'a> ClusterReader<'a> {
             RequestError::Garbled(_) | RequestError::Cut | RequestError::Expired(_) => 5,
         };
         match faults.iter().min_by_key(telling) {
-            Some(fault) => Err(ConnectError::from_failed_read(
+            Some(fault) => Err(ConnectError::unauthorized_or_unreachable(
                 &self.connection.api_server(),
                 (*fault).clone(),
             )),
@@ -268,25 +275,27 @@ impl<'a> ClusterReader<'a> {
 
     /// Starts to ask the local kubectl for its version in the background. If the cluster cannot be read, the answer is
     /// not awaited.
-    fn spawn_kubectl_version(&self) -> JoinSet<Option<String>> {
+    fn spawn_kubectl_version_lookup(&self) -> JoinSet<Option<String>> {
         let told = self.request.kubectl_version.clone();
         let mut asked = JoinSet::new();
         asked.spawn(async move {
             match told {
                 Some(version) => Some(version),
-                None => kubectl::version().await,
+                None => kubectl::local_kubectl_version().await,
             }
         });
         asked
     }
 
-    /// The page sizes of a list: `--chunk-size` if it is given, else `large` and [`SMALL_PAGE`].
-    pub(super) fn page_sizes(&self, large: u32) -> PageSizes {
-        let [large, small] = [large, SMALL_PAGE].map(|own| self.request.chunk_size.unwrap_or(own));
+    /// The large and the small page size of a list: `preferred_size` and [`SMALL_PAGE`], or `--chunk-size` for both if it
+    /// is given.
+    pub(super) fn large_and_fallback_page_sizes(&self, preferred_size: u32) -> PageSizes {
+        let [large, small] = [preferred_size, SMALL_PAGE].map(|own| self.request.chunk_size.unwrap_or(own));
         PageSizes { large, small }
     }
 
-    /// Shows the progress after half a second.
+    /// Keeps the number of nodes and pods read so far on the progress line, starting after half a second. It never
+    /// returns.
     async fn show_progress(&self) {
         sleep(Duration::from_millis(500)).await;
         loop {

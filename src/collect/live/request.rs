@@ -10,10 +10,10 @@ use kube::client::Body;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use tokio::time::{Instant, sleep};
 
-use super::answer::{self, Answer, Deadline, TimeLimit};
+use super::answer::{self, ApiResponse, Deadline, RequestDeadlines};
 use super::encoding::{Encoding, JSON};
 use super::log;
-use crate::collect::cap::Cap;
+use crate::collect::cap::ObjectCountCap;
 use crate::collect::connect::console::Console;
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::connect::{Connection, ReadLimits};
@@ -27,18 +27,18 @@ const BUSY_TRIES: u32 = 11;
 /// A request with a longer `Retry-After` is not repeated. API Priority and Fairness asks for at most this.
 const LONGEST_PAUSE: Duration = Duration::from_secs(32);
 
-/// The longest pause before a retry that gets no warning. Only a `Retry-After` leads to a longer one.
+/// If the pause before a retry is longer than this, the user is warned. Only a `Retry-After` header leads to such a pause.
 const LONGEST_PAUSE_WITHOUT_WARNING: Duration = Duration::from_secs(1);
 
 /// Sends GET requests to one cluster, with time limits, retries and logging.
 #[derive(Clone)]
-pub(super) struct Requests {
+pub(super) struct RequestSender {
     client: Client,
     pub(super) console: Arc<Console>,
     limits: ReadLimits,
     /// The time at which all requests must have ended.
     deadline: Deadline,
-    /// The server's address, to be shown.
+    /// The server's URL without a trailing slash, to which the path of each request is appended.
     base: String,
     headers: Arc<[(HeaderName, HeaderValue)]>,
     shared_buffer: answer::LargeBodyBuffer,
@@ -46,14 +46,14 @@ pub(super) struct Requests {
 
 /// Counts the attempts of one request.
 #[derive(Debug, Default)]
-pub(super) struct Tries {
+pub(super) struct RetryCounter {
     busy: u32,
     other: u32,
 }
 
-impl Tries {
+impl RetryCounter {
     /// Counts a failed attempt. Returns the pause before the next one, if there is a next one.
-    fn pause_before_retry(&mut self, fault: &RequestError) -> Option<Duration> {
+    fn count_failure_and_get_retry_pause(&mut self, fault: &RequestError) -> Option<Duration> {
         let (made, most) = match fault.retry_after() {
             Some(_) => (&mut self.busy, BUSY_TRIES),
             None => (&mut self.other, TRIES),
@@ -65,14 +65,14 @@ impl Tries {
     }
 }
 
-impl Requests {
-    pub(super) fn new(connection: &Connection, deadline: Instant) -> Self {
+impl RequestSender {
+    pub(super) fn new(connection: &Connection, deadline_for_all_requests: Instant) -> Self {
         Self {
             client: connection.client.clone(),
             console: Arc::clone(&connection.console),
             limits: connection.limits,
             deadline: Deadline {
-                until: deadline,
+                until: deadline_for_all_requests,
                 error: RequestError::RunTimedOut(connection.limits.run),
             },
             base: connection
@@ -81,20 +81,21 @@ impl Requests {
                 .to_string()
                 .trim_end_matches('/')
                 .to_owned(),
-            headers: connection.clients.headers().into(),
+            headers: connection.clients.headers_of_every_request().into(),
             shared_buffer: Arc::default(),
         }
     }
 
-    pub(super) const fn cap(&self) -> Cap {
+    pub(super) const fn object_cap(&self) -> ObjectCountCap {
         self.limits.cap
     }
 
-    /// Requests that may each take this long, and together twice as long, whatever `--request-timeout` is.
-    pub(super) fn with_timeout(connection: &Connection, limit: Duration) -> Self {
-        let mut requests = Self::new(connection, Instant::now() + limit * 2);
-        requests.limits.request = Some(limit);
-        requests.deadline.error = RequestError::TimedOut(limit * 2);
+    /// A sender whose requests may each take `timeout_per_request`, and together twice as long, whatever
+    /// `--request-timeout` is.
+    pub(super) fn with_timeout(connection: &Connection, timeout_per_request: Duration) -> Self {
+        let mut requests = Self::new(connection, Instant::now() + timeout_per_request * 2);
+        requests.limits.request = Some(timeout_per_request);
+        requests.deadline.error = RequestError::TimedOut(timeout_per_request * 2);
         requests
     }
 
@@ -106,17 +107,17 @@ impl Requests {
         }
     }
 
-    /// Repeats a request until it succeeds, or until a retry cannot help.
+    /// Sends a GET request, and repeats it until it succeeds or a retry cannot help.
     pub(super) async fn get_with_retries(
         &self,
         path: &str,
         accept: &'static str,
-        tries: &mut Tries,
-    ) -> Result<Answer, RequestError> {
+        tries: &mut RetryCounter,
+    ) -> Result<ApiResponse, RequestError> {
         loop {
             match self.send_once(path, accept).await {
                 Ok(answer) => return Ok(answer),
-                Err(fault) => self.wait_before_retry(fault, tries).await?,
+                Err(fault) => self.wait_for_retry_or_return_error(fault, tries).await?,
             }
         }
     }
@@ -126,36 +127,36 @@ impl Requests {
         self.get_json_up_to(path, answer::LARGEST_SMALL_BODY).await
     }
 
-    pub(super) async fn get_json_up_to(&self, path: &str, bytes: usize) -> Result<Vec<u8>, RequestError> {
-        let mut tries = Tries::default();
+    pub(super) async fn get_json_up_to(&self, path: &str, max_bytes: usize) -> Result<Vec<u8>, RequestError> {
+        let mut tries = RetryCounter::default();
         loop {
             let mut answer = self.get_with_retries(path, JSON, &mut tries).await?;
-            match answer.read_to_end(bytes).await.map(std::mem::take) {
+            match answer.read_to_end(max_bytes).await.map(std::mem::take) {
                 Ok(_) if answer.encoding != Encoding::Json => {
                     return Err(RequestError::Garbled("it is protobuf instead of JSON".to_owned()));
                 }
                 Ok(bytes) => {
-                    log::body(&self.console, Some(answer.encoding), JSON, &bytes);
+                    log::log_response_body(&self.console, Some(answer.encoding), JSON, &bytes);
                     return Ok(bytes);
                 }
-                Err(fault) => self.wait_before_retry(fault, &mut tries).await?,
+                Err(fault) => self.wait_for_retry_or_return_error(fault, &mut tries).await?,
             }
         }
     }
 
     /// Waits before a retry, or returns the error if a retry cannot help.
-    pub(super) async fn wait_before_retry(
+    pub(super) async fn wait_for_retry_or_return_error(
         &self,
         fault: RequestError,
-        tries: &mut Tries,
+        tries: &mut RetryCounter,
     ) -> Result<(), RequestError> {
         let is_in_time = |pause: &Duration| Instant::now() + *pause < self.deadline.until;
-        let Some(pause) = tries.pause_before_retry(&fault).filter(is_in_time) else {
+        let Some(pause) = tries.count_failure_and_get_retry_pause(&fault).filter(is_in_time) else {
             return Err(fault);
         };
         if pause > LONGEST_PAUSE_WITHOUT_WARNING {
             self.console
-                .warn("the server is busy and asks to wait; trying again");
+                .warn_once("the server is busy and asks to wait; trying again");
         }
         self.console.log(
             6,
@@ -165,9 +166,9 @@ impl Requests {
         Ok(())
     }
 
-    async fn send_once(&self, path: &str, accept: &'static str) -> Result<Answer, RequestError> {
+    async fn send_once(&self, path: &str, accept: &'static str) -> Result<ApiResponse, RequestError> {
         let started = Instant::now();
-        let limit = TimeLimit {
+        let limit = RequestDeadlines {
             this_request: self.limits.request.map(|limit| Deadline {
                 until: started + limit,
                 error: RequestError::TimedOut(limit),
@@ -178,34 +179,38 @@ impl Requests {
             .parse()
             .map_err(|_| RequestError::Garbled("its address is invalid".to_owned()))?;
         let shown = url.to_string();
-        log::request(&self.console, &shown, accept, &self.headers);
+        log::log_request(&self.console, &shown, accept, &self.headers);
         let request = Request::get(url.path_and_query().map_or("/", |path| path.as_str()))
             .header(ACCEPT, accept)
             .body(Body::empty())
             .map_err(|error| RequestError::Garbled(error.to_string()))?;
-        let sent = limit.earliest().enforce(self.client.send(request)).await;
+        let sent = limit.earliest().run_or_time_out(self.client.send(request)).await;
         let response = sent.and_then(|sent| {
             sent.map_err(|error| {
-                RequestError::from_client_error(&error).map_texts(|text| self.console.mask(text))
+                RequestError::from_client_error(&error)
+                    .map_server_supplied_texts(|text| self.console.mask_credentials(text))
             })
         });
         let outcome = response
             .as_ref()
             .map(|response| (response.status(), response.headers()));
-        log::response(&self.console, &shown, outcome, started.elapsed());
+        log::log_response(&self.console, &shown, outcome, started.elapsed());
         let response = response?;
-        self.show_warnings(response.headers());
-        let answer = match answer::redirect_error(response.status(), response.headers(), &url) {
+        self.show_warning_headers(response.headers());
+        let answer = match answer::error_if_redirect(response.status(), response.headers(), &url) {
             Some(fault) => Err(fault),
-            None => answer::from_response(response, limit, &self.shared_buffer, &self.console).await,
+            None => {
+                answer::accept_response_or_read_error(response, limit, &self.shared_buffer, &self.console)
+                    .await
+            }
         };
-        answer.map_err(|fault| fault.map_texts(|text| self.console.mask(text)))
+        answer.map_err(|fault| fault.map_server_supplied_texts(|text| self.console.mask_credentials(text)))
     }
 
-    fn show_warnings(&self, headers: &HeaderMap) {
+    fn show_warning_headers(&self, headers: &HeaderMap) {
         for value in headers.get_all(WARNING) {
-            if let Some(text) = value.to_str().ok().and_then(warning_text) {
-                self.console.warn(&text);
+            if let Some(text) = value.to_str().ok().and_then(parse_warning_header) {
+                self.console.warn_once(&text);
             }
         }
     }
@@ -222,7 +227,7 @@ pub(super) fn percent_encoded(text: &str) -> String {
 }
 
 /// The text of a `Warning` header that Kubernetes sends: code 299, an agent, a quoted text.
-fn warning_text(value: &str) -> Option<String> {
+fn parse_warning_header(value: &str) -> Option<String> {
     let rest = value.trim().strip_prefix("299 ")?;
     let (_agent, rest) = rest.trim_start().split_once(' ')?;
     let mut text = String::new();
@@ -244,13 +249,13 @@ mod tests {
     use crate::collect::connect::request_error::StatusError;
 
     /// The pauses in milliseconds while a server repeats one answer.
-    fn pauses(tries: &mut Tries, code: u16, retry_after: Option<u64>) -> Vec<u128> {
+    fn pauses(tries: &mut RetryCounter, code: u16, retry_after: Option<u64>) -> Vec<u128> {
         let fault = RequestError::Status(StatusError {
             code,
             retry_after: retry_after.map(Duration::from_secs),
             ..StatusError::default()
         });
-        let pauses = std::iter::from_fn(|| tries.pause_before_retry(&fault)).take(20);
+        let pauses = std::iter::from_fn(|| tries.count_failure_and_get_retry_pause(&fault)).take(20);
         pauses.map(|pause| pause.as_millis()).collect()
     }
 
@@ -263,13 +268,13 @@ mod tests {
             (429, None, &[200, 400, 800]),
             (403, Some(1), &[]),
         ] {
-            assert_eq!(pauses(&mut Tries::default(), code, retry_after), expected);
+            assert_eq!(pauses(&mut RetryCounter::default(), code, retry_after), expected);
         }
     }
 
     #[test]
     fn a_busy_server_does_not_use_up_the_tries_for_other_faults() {
-        let mut tries = Tries::default();
+        let mut tries = RetryCounter::default();
         pauses(&mut tries, 429, Some(1));
         assert_eq!(pauses(&mut tries, 500, None), [200, 400, 800]);
     }
@@ -284,7 +289,7 @@ mod tests {
             ..ConnectOptions::default()
         };
         let connection = Connection::open(&options).unwrap();
-        let at_deadline = |requests: Requests| {
+        let at_deadline = |requests: RequestSender| {
             let answer = connection.runtime.block_on(async {
                 tokio::time::sleep_until(requests.deadline.until).await;
                 requests.get_small_json("/version").await
@@ -292,11 +297,14 @@ mod tests {
             answer.unwrap_err().to_string()
         };
         assert_eq!(
-            at_deadline(Requests::with_timeout(&connection, Duration::from_millis(10))),
+            at_deadline(RequestSender::with_timeout(
+                &connection,
+                Duration::from_millis(10)
+            )),
             "no complete answer within 20 ms"
         );
         assert_eq!(
-            at_deadline(Requests::new(&connection, Instant::now())),
+            at_deadline(RequestSender::new(&connection, Instant::now())),
             "the time for the whole run, 300 s, was up"
         );
     }
@@ -308,7 +316,7 @@ mod tests {
 
     #[test]
     fn warnings_read_as_kubernetes_writes_them() {
-        let text = |value| warning_text(value);
+        let text = |value| parse_warning_header(value);
         assert_eq!(text(r#"299 - "v1 is old""#).as_deref(), Some("v1 is old"));
         assert_eq!(
             text(r#"299 agent "say \"hi\"" "Mon""#).as_deref(),

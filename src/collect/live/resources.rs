@@ -5,11 +5,11 @@ use std::cell::Cell;
 
 use tokio::task::JoinSet;
 
-use super::collected::{Collected, into_listing};
+use super::collected::{CollectedList, into_listing};
 use super::encoding::{JSON, PROTOBUF};
 use super::list::{JsonPage, ListSpec, read_list};
 use super::reader::{ClusterReader, SMALL_PAGE};
-use super::request::Requests;
+use super::request::RequestSender;
 use crate::collect::connect::ClientFactory;
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::wire::{json, proto, undecodable_object_error};
@@ -22,25 +22,25 @@ use crate::inventory::observed::{
     count_live_leases,
 };
 use crate::inventory::read_gap::{ReadFault, ReadGap, Resource};
-use crate::text::excerpt;
+use crate::text::short_escaped_excerpt;
 
-/// The most new connections over which `/version` is requested again.
+/// The most extra connections that are opened to ask `/version` of several kube-apiservers behind a load balancer.
 const MOST_NEW_CONNECTIONS: usize = 8;
 
 impl ClusterReader<'_> {
-    pub(super) async fn read_version(&self) -> Option<Result<VersionAnswer, RequestError>> {
+    pub(super) async fn read_server_version(&self) -> Option<Result<VersionAnswer, RequestError>> {
         // `/version` would be answered by the hosting cluster, and not by the hosted control plane.
         if self.hosted.is_some() || self.request.server_version.is_some() {
             return None;
         }
-        Some(request_version(&self.requests).await)
+        Some(request_server_version(&self.requests).await)
     }
 
-    /// Adds the answer of `/version`. If no apiserver pod is visible and several apiservers run, it adds the answers of
-    /// more connections, because each may reach another one.
-    pub(super) async fn add_server_versions(
+    /// Adds the response of `/version` to `observed`. If several kube-apiservers run and none of their pods is visible, also
+    /// requests `/version` over new connections, because each may reach another kube-apiserver.
+    pub(super) async fn add_versions_of_apiservers(
         &self,
-        first_answer: Result<VersionAnswer, RequestError>,
+        first_version_response: Result<VersionAnswer, RequestError>,
         observed: &mut Observed,
     ) {
         let sees_apiserver = observed.pods.items().iter().any(|pod| {
@@ -49,7 +49,7 @@ impl ClusterReader<'_> {
                 .any(|claim| claim.component == Component::KubeApiserver)
         });
         let living = count_live_leases(observed.leases.items()).unwrap_or(0);
-        match first_answer {
+        match first_version_response {
             Ok(answer) => observed.versions.push(answer),
             Err(fault) => observed.gaps.push(ReadGap::Failed {
                 resource: Resource::Version,
@@ -74,25 +74,26 @@ impl ClusterReader<'_> {
     }
 }
 
-/// The answers of `/version` over new connections.
+/// What `/version` answered over separate connections, each of which may reach another kube-apiserver, and how many were
+/// tried.
 struct NewConnectionAnswers {
     answers: Vec<VersionAnswer>,
     tried: usize,
 }
 
-async fn request_version(requests: &Requests) -> Result<VersionAnswer, RequestError> {
+async fn request_server_version(requests: &RequestSender) -> Result<VersionAnswer, RequestError> {
     let bytes = requests.get_small_json("/version").await?;
     let garbled = |why: String| RequestError::Garbled(why);
     let text = std::str::from_utf8(&bytes).map_err(|_| garbled("it is not UTF-8".to_owned()))?;
     json::version(text)
-        .map_err(|error| garbled(excerpt(&error.to_string())))?
+        .map_err(|error| garbled(short_escaped_excerpt(&error.to_string())))?
         .ok_or_else(|| garbled("it has no version".to_owned()))
 }
 
-/// Requests `/version` over one new connection for each running apiserver. The first connection does not count: a
-/// round-robin load balancer has served the lists since, and may choose the same apiserver again.
+/// Requests `/version` over as many new connections as kube-apiservers run, to reach each of them. The existing connection
+/// does not count: a round-robin load balancer has served the lists since, and may choose the same kube-apiserver again.
 async fn request_version_on_new_connections(
-    requests: &Requests,
+    requests: &RequestSender,
     clients: &ClientFactory,
     running_apiservers: usize,
 ) -> NewConnectionAnswers {
@@ -101,7 +102,7 @@ async fn request_version_on_new_connections(
     for _ in 0..tried {
         if let Ok(client) = clients.new_client() {
             let requests = requests.with_client(client);
-            asked.spawn(async move { request_version(&requests).await });
+            asked.spawn(async move { request_server_version(&requests).await });
         }
     }
     let answers = asked.join_all().await.into_iter().flatten().collect();
@@ -119,7 +120,7 @@ const NODE_PAGE_SIZE: u32 = 10_000;
 const LEASE_PAGE_SIZE: u32 = 500;
 
 impl ClusterReader<'_> {
-    pub(super) async fn read_nodes(&self) -> Option<Collected<ObservedNode>> {
+    pub(super) async fn read_nodes(&self) -> Option<CollectedList<ObservedNode>> {
         if self.hosted.is_some() {
             return None;
         }
@@ -129,14 +130,14 @@ impl ClusterReader<'_> {
             query: String::new(),
             kind: "NodeList",
             accept: PROTOBUF,
-            pages: self.page_sizes(NODE_PAGE_SIZE),
+            pages: self.large_and_fallback_page_sizes(NODE_PAGE_SIZE),
             protobuf: Box::new(|bytes| proto::node(bytes, wanted).map(Some)),
             json: JsonPage::List(Box::new(|text| json::node(text, wanted).map(Some))),
         };
         Some(read_list(&self.requests, &spec, &self.nodes_seen).await)
     }
 
-    pub(super) async fn read_leases(&self) -> Option<Collected<ObservedLease>> {
+    pub(super) async fn read_apiserver_leases(&self) -> Option<CollectedList<ObservedLease>> {
         if self.hosted.is_some() {
             return None;
         }
@@ -145,7 +146,7 @@ impl ClusterReader<'_> {
             query: LEASES_QUERY.to_owned(),
             kind: "LeaseList",
             accept: PROTOBUF,
-            pages: self.page_sizes(LEASE_PAGE_SIZE),
+            pages: self.large_and_fallback_page_sizes(LEASE_PAGE_SIZE),
             protobuf: Box::new(proto::lease),
             json: JsonPage::List(Box::new(json::lease)),
         };
@@ -157,11 +158,13 @@ impl ClusterReader<'_> {
 const OPERATOR_PAGE_SIZE: u32 = 500;
 
 impl ClusterReader<'_> {
-    /// Adds the ClusterOperators, and the pods in the namespace of kube-proxy.
-    pub(super) async fn add_openshift_objects(&self, observed: &mut Observed) {
+    /// Reads OpenShift's ClusterOperators and the pods in its kube-proxy namespace, and adds them to `observed`.
+    pub(super) async fn read_openshift_objects_into(&self, observed: &mut Observed) {
         const PROXIES: &str = OPENSHIFT_PROXY_NAMESPACE;
-        let (operators, proxies) =
-            tokio::join!(self.read_cluster_operators(), self.read_whole_namespace(PROXIES));
+        let (operators, proxies) = tokio::join!(
+            self.read_cluster_operators(),
+            self.scan_namespace_for_component_pods(PROXIES)
+        );
         // MicroShift has no ClusterOperators: its control plane is hidden, and nothing is missing.
         let absent = operators.listed == 0
             && matches!(&operators.fault, Some(RequestError::Status(status)) if status.code == 404);
@@ -184,13 +187,13 @@ impl ClusterReader<'_> {
         }
     }
 
-    async fn read_cluster_operators(&self) -> Collected<ObservedOperator> {
+    async fn read_cluster_operators(&self) -> CollectedList<ObservedOperator> {
         let spec = ListSpec {
             path: "/apis/config.openshift.io/v1/clusteroperators".to_owned(),
             query: String::new(),
             kind: "ClusterOperatorList",
             accept: JSON,
-            pages: self.page_sizes(OPERATOR_PAGE_SIZE),
+            pages: self.large_and_fallback_page_sizes(OPERATOR_PAGE_SIZE),
             protobuf: Box::new(|_| Err(undecodable_object_error(&"custom resources have no protobuf"))),
             json: JsonPage::List(Box::new(|text| json::operator(text).map(Some))),
         };
@@ -202,24 +205,28 @@ impl ClusterReader<'_> {
 const CONTROLLER_LEASE_PAGE_SIZE: u32 = 10_000;
 
 impl ClusterReader<'_> {
-    pub(super) async fn add_k0s_controllers(&self, extras: &mut Extras) {
+    pub(super) async fn read_k0s_controllers_into(&self, extras: &mut Extras) {
         let control_nodes = ListSpec {
             path: "/apis/autopilot.k0sproject.io/v1beta2/controlnodes".to_owned(),
             query: String::new(),
             kind: "ControlNodeList",
             accept: JSON,
-            pages: self.page_sizes(SMALL_PAGE),
+            pages: self.large_and_fallback_page_sizes(SMALL_PAGE),
             protobuf: Box::new(|_| Err(undecodable_object_error(&"custom resources have no protobuf"))),
-            json: JsonPage::List(Box::new(|text| Ok(json::members(text)?.control_node()))),
+            json: JsonPage::List(Box::new(|text| {
+                Ok(json::split_object(text)?.decode_k0s_control_node())
+            })),
         };
         let leases = ListSpec {
             path: format!("/apis/coordination.k8s.io/v1/namespaces/{LEASE_NAMESPACE}/leases"),
             query: String::new(),
             kind: "LeaseList",
             accept: PROTOBUF,
-            pages: self.page_sizes(CONTROLLER_LEASE_PAGE_SIZE),
-            protobuf: Box::new(|bytes| Ok(proto::members(bytes)?.controller_lease())),
-            json: JsonPage::List(Box::new(|text| Ok(json::members(text)?.controller_lease()))),
+            pages: self.large_and_fallback_page_sizes(CONTROLLER_LEASE_PAGE_SIZE),
+            protobuf: Box::new(|bytes| Ok(proto::split_object(bytes)?.decode_k0s_controller_lease())),
+            json: JsonPage::List(Box::new(|text| {
+                Ok(json::split_object(text)?.decode_k0s_controller_lease())
+            })),
         };
         let seen = Cell::default();
         let (control_nodes, leases) = tokio::join!(
@@ -232,10 +239,12 @@ impl ClusterReader<'_> {
             (ExtraList::ControllerLeases, leases),
         ] {
             // Without autopilot the resource does not exist.
-            let fault = collected.fault.filter(|fault| fault.code() != Some(404));
+            let fault = collected
+                .fault
+                .filter(|fault| fault.http_status_code() != Some(404));
             extras.failed.extend(fault.map(|fault| (list, (&fault).into())));
             objects.extend(collected.items);
         }
-        k0s::add_controllers_from_objects(extras, objects);
+        k0s::set_k0s_controllers_from_objects(extras, objects);
     }
 }

@@ -17,24 +17,24 @@ use compact_str::CompactString;
 use foldhash::HashMap;
 
 use super::request::percent_encoded;
-use crate::inventory::component_pod::{is_kept_only_for_risk_checks, label_selectors};
+use crate::inventory::component_pod::{component_pod_label_selectors, is_autoscaler_or_etcd_pod};
 use crate::inventory::observed::{Meta, ObservedPod};
 
-/// The most stems (name prefixes of workloads) for which a pod is requested. With more, reading all pods is quicker.
+/// The most workloads of which one sample pod is requested by name. With more, reading all pods is quicker.
 pub(super) const MOST_STEMS: usize = 50;
 
-/// The limit for pods that are requested by name.
+/// The most pods that are requested by name in total. With more, reading all pods is quicker.
 const MOST_NAMES: usize = 2 * MOST_STEMS;
 
 /// Up to this many pods of one workload are requested by name; more are requested by a label that they share.
 pub(super) const MOST_NAMED_PER_STEM: usize = 8;
 
-/// Labels that the pods of one workload share.
+/// The label keys whose value usually names a pod's workload, so that all pods of that workload can be selected.
 const WORKLOAD_LABELS: [&str; 4] = ["k8s-app", "app", "app.kubernetes.io/name", "component"];
 
-/// Selects pods of a namespace in a list.
+/// Which pods of a namespace a list request asks for.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Query {
+pub(super) enum PodQuery {
     All,
     /// The pods that a label selector selects.
     Labelled(String),
@@ -42,13 +42,16 @@ pub(super) enum Query {
     Named(String),
 }
 
-impl Query {
-    /// The queries for the known labels of components.
+impl PodQuery {
+    /// The queries for the labels that pods of Kubernetes components, such as kube-proxy, usually have.
     pub(super) fn for_component_labels() -> Vec<Self> {
-        label_selectors().into_iter().map(Self::Labelled).collect()
+        component_pod_label_selectors()
+            .into_iter()
+            .map(Self::Labelled)
+            .collect()
     }
 
-    /// The query as encoded URL parameters.
+    /// This pod selector as an encoded `labelSelector` or `fieldSelector` parameter of a URL; empty for all pods.
     pub(super) fn url_parameters(&self) -> String {
         match self {
             Self::All => String::new(),
@@ -61,21 +64,22 @@ impl Query {
     }
 }
 
-/// A pod that was read, with the fields that the selection needs.
-pub(super) struct ReadPod {
+/// A pod of kube-system that was fetched in the search for Kubernetes components, with only the fields that the search
+/// needs.
+pub(super) struct FetchedPod {
     pub(super) name: CompactString,
-    /// The pod's resource version, which shows the newer of two copies from one cluster.
+    /// The pod's resource version. If the pod was read twice, it shows which copy is newer.
     version: Option<u64>,
-    /// The pod, if it may belong to a component.
+    /// The pod's data, kept only if it may run a Kubernetes component such as kube-proxy.
     pub(super) component: Option<ObservedPod>,
-    /// The key of a workload label whose value is a prefix of the pod's name, and the length of that value. It is set
-    /// only for a pod that belongs to no component.
+    /// The key of a label such as `app` whose value is a prefix of the pod's name, and the length of that value. A watch
+    /// uses it to exclude the pod's workload. It is set only for a pod that belongs to no Kubernetes component.
     name_prefix_label: Option<(&'static str, usize)>,
 }
 
-impl ReadPod {
-    /// A pod that may belong to a component.
-    pub(super) fn with_component(pod: ObservedPod) -> Self {
+impl FetchedPod {
+    /// Wraps a pod that may run a Kubernetes component such as kube-proxy, and keeps its data.
+    pub(super) fn from_component_pod(pod: ObservedPod) -> Self {
         Self {
             name: pod.meta.name.as_str().into(),
             version: resource_version(&pod.meta),
@@ -84,8 +88,8 @@ impl ReadPod {
         }
     }
 
-    /// A pod that does not belong to a component.
-    pub(super) fn without_component(meta: Meta) -> Self {
+    /// Keeps only the name, resource version and workload label of a pod that runs no Kubernetes component.
+    pub(super) fn from_non_component_pod(meta: Meta) -> Self {
         let name_prefix_label = WORKLOAD_LABELS.into_iter().find_map(|key| {
             let value = meta.label(key)?;
             let rest = meta.name.strip_prefix(value)?;
@@ -100,34 +104,40 @@ impl ReadPod {
     }
 }
 
-/// The error that so many pods would have to be requested by name that reading all pods is quicker.
+/// So many pods would have to be requested by name that reading all pods is quicker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("more than {MOST_STEMS} workloads, or {MOST_NAMES} pods, would have to be asked for by name")]
 pub(super) struct TooManyQueries;
 
-/// The state of a selection: the names of all pods, the pods that were read, and the queries that were sent.
+/// Finds the pods of Kubernetes components in a large namespace without reading every pod. It holds the names of all pods,
+/// the pods that were read, and the queries that were sent.
 #[derive(Default)]
-pub(super) struct Selection {
-    /// The names of all pods of the namespace, sorted by stem.
+pub(super) struct ComponentPodSelection {
+    /// The names of all pods of the namespace, sorted so that the pods of one workload are adjacent.
     names: Vec<PodName>,
-    /// Every pod read, sorted by name.
-    read: Vec<ReadPod>,
-    sent_queries: BTreeSet<Query>,
+    /// The pods that were fetched from the server so far, sorted by name.
+    read: Vec<FetchedPod>,
+    sent_queries: BTreeSet<PodQuery>,
 }
 
-impl Selection {
-    /// Begins with the names of all pods.
-    pub(super) fn new(mut names: Vec<PodName>) -> Self {
-        names.sort_unstable_by(|a, b| a.stem().cmp(&b.stem()).then_with(|| a.as_str().cmp(b.as_str())));
-        names.dedup_by(|a, b| a.as_str() == b.as_str());
+impl ComponentPodSelection {
+    /// Starts the search for component pods from the names of all pods in the namespace, none of which is fetched yet.
+    pub(super) fn new(mut all_pod_names: Vec<PodName>) -> Self {
+        all_pod_names.sort_unstable_by(|a, b| {
+            a.workload_prefix()
+                .cmp(&b.workload_prefix())
+                .then_with(|| a.as_str().cmp(b.as_str()))
+        });
+        all_pod_names.dedup_by(|a, b| a.as_str() == b.as_str());
         Self {
-            names,
+            names: all_pod_names,
             ..Self::default()
         }
     }
 
-    /// Adds pods that were read. If a pod was read twice, the newer copy is kept, whatever image it runs.
-    pub(super) fn add_read_pods(&mut self, mut pods: Vec<ReadPod>) {
+    /// Adds pods that were fetched from the API server. If one was fetched twice, the newer copy is kept, whatever image it
+    /// runs.
+    pub(super) fn add_fetched_pods(&mut self, mut pods: Vec<FetchedPod>) {
         // The longer list has megabytes, so it is not copied.
         if pods.len() > self.read.len() {
             std::mem::swap(&mut pods, &mut self.read);
@@ -138,21 +148,25 @@ impl Selection {
         self.read.dedup_by(|a, b| a.name == b.name);
     }
 
-    fn pods_by_name(&self) -> HashMap<&str, &ReadPod> {
+    fn pods_by_name(&self) -> HashMap<&str, &FetchedPod> {
         self.read.iter().map(|pod| (&*pod.name, pod)).collect()
     }
 
-    /// The next queries; none if the selection is complete.
-    pub(super) fn next_queries(&mut self) -> Result<Vec<Query>, TooManyQueries> {
+    /// The queries to send next: for one pod of each unknown workload, and for all pods of a workload that runs a
+    /// Kubernetes component. Empty if all component pods are fetched.
+    pub(super) fn next_queries_for_unfetched_pods(&mut self) -> Result<Vec<PodQuery>, TooManyQueries> {
         let mut queries = BTreeSet::new();
         let mut stems = 0;
         let by_name = self.pods_by_name();
-        for siblings in self.names.chunk_by(|a, b| a.stem() == b.stem()) {
+        for siblings in self
+            .names
+            .chunk_by(|a, b| a.workload_prefix() == b.workload_prefix())
+        {
             let read = |name: &PodName| by_name.get(name.as_str());
             let unread = siblings
                 .iter()
                 .filter(|name| read(name).is_none())
-                .map(|name| Query::Named(name.as_str().to_owned()))
+                .map(|name| PodQuery::Named(name.as_str().to_owned()))
                 // A pod that was requested and not returned has been deleted.
                 .filter(|query| !self.sent_queries.contains(query));
             let mut known = siblings.iter().filter_map(read).peekable();
@@ -160,9 +174,10 @@ impl Selection {
             // Pods that matter only for risks need no further queries: one pod of cluster-autoscaler is enough, and the
             // pods of etcd were found by their label.
             let mut components = known.filter_map(|pod| pod.component.as_ref());
-            if let Some(component) = components.find(|pod| !is_kept_only_for_risk_checks(pod)) {
+            if let Some(component) = components.find(|pod| !is_autoscaler_or_etcd_pod(pod)) {
                 let unread: Vec<_> = unread.take(MOST_NAMES + 1).collect();
-                let by_label = workload_query(component).filter(|query| !self.sent_queries.contains(query));
+                let by_label = query_for_pods_of_same_workload(component)
+                    .filter(|query| !self.sent_queries.contains(query));
                 match by_label {
                     Some(query) if unread.len() > MOST_NAMED_PER_STEM => queries.extend([query]),
                     _ => queries.extend(unread),
@@ -177,18 +192,20 @@ impl Selection {
         let named = self
             .sent_queries
             .iter()
-            .filter(|query| matches!(query, Query::Named(_)));
+            .filter(|query| matches!(query, PodQuery::Named(_)));
         if stems > MOST_STEMS || named.count() > MOST_NAMES {
             return Err(TooManyQueries);
         }
         Ok(queries.into_iter().collect())
     }
 
-    /// The query for a watch. It leaves out the large workloads that run no component, instead of naming those that do:
-    /// a new component's pod may have any label.
-    pub(super) fn watch_query(&self) -> Query {
+    /// The selector for the watch of pods. It excludes the large workloads that run no Kubernetes component, instead of
+    /// naming those that do: a new component's pod may have any label.
+    pub(super) fn query_for_pods_to_watch(&self) -> PodQuery {
         let by_name = self.pods_by_name();
-        let large = self.names.chunk_by(|a, b| a.stem() == b.stem());
+        let large = self
+            .names
+            .chunk_by(|a, b| a.workload_prefix() == b.workload_prefix());
         let labels = large
             .filter(|siblings| siblings.len() > MOST_NAMED_PER_STEM)
             .filter_map(|siblings| {
@@ -204,14 +221,14 @@ impl Selection {
             .map(|(key, value)| format!("{key}!={value}"))
             .collect();
         if terms.is_empty() {
-            Query::All
+            PodQuery::All
         } else {
-            Query::Labelled(terms.join(","))
+            PodQuery::Labelled(terms.join(","))
         }
     }
 
     /// The pods that may belong to a component, and the number of all pods.
-    pub(super) fn into_components_and_count(self) -> (Vec<ObservedPod>, usize) {
+    pub(super) fn into_component_pods_and_total_pod_count(self) -> (Vec<ObservedPod>, usize) {
         let by_name = self.pods_by_name();
         let unread = self
             .names
@@ -229,10 +246,10 @@ fn resource_version(meta: &Meta) -> Option<u64> {
 }
 
 /// The selector for all pods of this pod's workload.
-fn workload_query(pod: &ObservedPod) -> Option<Query> {
+fn query_for_pods_of_same_workload(pod: &ObservedPod) -> Option<PodQuery> {
     WORKLOAD_LABELS.into_iter().find_map(|key| {
         let value = pod.meta.label(key).filter(|value| !value.is_empty())?;
-        Some(Query::Labelled(format!("{key}={value}")))
+        Some(PodQuery::Labelled(format!("{key}={value}")))
     })
 }
 
@@ -243,37 +260,39 @@ pub(super) struct PodName {
     suffix: NameSuffix,
 }
 
-/// The part of the name that all pods of one template share.
+/// The prefix that the names of all pods from one pod template share, such as `kube-proxy` in `kube-proxy-x7k2p`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Stem<'a> {
+pub(super) struct WorkloadPrefix<'a> {
     text: &'a str,
     suffix: NameSuffix,
 }
 
-/// The kind of suffix. It keeps apart workloads that have the same name and different kinds.
+/// The kind of suffix that Kubernetes has appended to a pod's name. It keeps apart workloads that have the same name and
+/// different kinds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum NameSuffix {
     Nothing,
     /// A random suffix, generated for a pod of a `DaemonSet`, a `ReplicaSet` or a Job.
     Generated,
     Ordinal,
-    /// The name of a static pod's node.
+    /// The suffix is the name of the node, as for a static pod.
     Node,
 }
 
 /// The letters and digits of which Kubernetes generates names: no vowels, nothing that looks like another.
 const RANDOM_SUFFIX_ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
 
-/// The length of a random suffix.
+/// The length of the random suffix in a generated pod name.
 const RANDOM_SUFFIX_LENGTH: usize = 5;
 
-/// The limit for a generated name. Kubernetes truncates a longer prefix, including its hyphen.
+/// The longest name that Kubernetes generates for a pod. It truncates a longer prefix, including its hyphen.
 const LONGEST_GENERATED_NAME: usize = 63;
 
 impl PodName {
-    /// The name of a pod that runs on `node`.
-    pub(super) fn new(name: &str, node: Option<&str>) -> Self {
-        let (stem, suffix) = split_stem(name, node.unwrap_or_default());
+    /// Splits a pod's name into the workload's prefix and a suffix. `node_name` is needed to recognise the suffix of a
+    /// static pod.
+    pub(super) fn split_into_workload_and_suffix(name: &str, node_name: Option<&str>) -> Self {
+        let (stem, suffix) = split_workload_prefix_and_suffix(name, node_name.unwrap_or_default());
         Self {
             name: name.into(),
             suffix_length: u32::try_from(name.len() - stem.len()).unwrap_or(0),
@@ -286,36 +305,36 @@ impl PodName {
     }
 
     /// The part of the name that this pod shares with the other pods of its template.
-    fn stem(&self) -> Stem<'_> {
-        Stem {
+    fn workload_prefix(&self) -> WorkloadPrefix<'_> {
+        WorkloadPrefix {
             text: &self.name[..self.name.len() - self.suffix_length as usize],
             suffix: self.suffix,
         }
     }
 }
 
-fn split_stem<'a>(name: &'a str, node: &str) -> (&'a str, NameSuffix) {
+fn split_workload_prefix_and_suffix<'a>(pod_name: &'a str, node_name: &str) -> (&'a str, NameSuffix) {
     let before_hyphen = |rest: &'a str| rest.strip_suffix('-').filter(|stem| !stem.is_empty());
-    if !node.is_empty()
-        && let Some(stem) = name.strip_suffix(node).and_then(before_hyphen)
+    if !node_name.is_empty()
+        && let Some(stem) = pod_name.strip_suffix(node_name).and_then(before_hyphen)
     {
         return (stem, NameSuffix::Node);
     }
-    if let Some((rest, end)) = name.split_at_checked(name.len().saturating_sub(RANDOM_SUFFIX_LENGTH))
+    if let Some((rest, end)) = pod_name.split_at_checked(pod_name.len().saturating_sub(RANDOM_SUFFIX_LENGTH))
         && end.len() == RANDOM_SUFFIX_LENGTH
         && end.bytes().all(|byte| RANDOM_SUFFIX_ALPHABET.contains(&byte))
     {
         if let Some(stem) = before_hyphen(rest) {
             return (stem, NameSuffix::Generated);
         }
-        if name.len() == LONGEST_GENERATED_NAME {
+        if pod_name.len() == LONGEST_GENERATED_NAME {
             return (rest, NameSuffix::Generated);
         }
     }
-    let without_digits = name.trim_end_matches(|c: char| c.is_ascii_digit());
+    let without_digits = pod_name.trim_end_matches(|c: char| c.is_ascii_digit());
     match before_hyphen(without_digits) {
-        Some(stem) if without_digits.len() < name.len() => (stem, NameSuffix::Ordinal),
-        _ => (name, NameSuffix::Nothing),
+        Some(stem) if without_digits.len() < pod_name.len() => (stem, NameSuffix::Ordinal),
+        _ => (pod_name, NameSuffix::Nothing),
     }
 }
 
@@ -366,7 +385,11 @@ mod tests {
             ("größe", "", ("größe", NameSuffix::Nothing)),
             ("", "", ("", NameSuffix::Nothing)),
         ] {
-            assert_eq!(split_stem(name, node), stem, "{name} on {node}");
+            assert_eq!(
+                split_workload_prefix_and_suffix(name, node),
+                stem,
+                "{name} on {node}"
+            );
         }
     }
 
@@ -378,11 +401,13 @@ mod tests {
             ("ccm-n1", Some("n1")),
             ("ccm", None),
         ]
-        .map(|(name, node)| PodName::new(name, node));
+        .map(|(name, node)| PodName::split_into_workload_and_suffix(name, node));
         for (at, name) in names.iter().enumerate() {
-            assert_eq!(name.stem().text, "ccm");
+            assert_eq!(name.workload_prefix().text, "ccm");
             assert!(
-                names[at + 1..].iter().all(|other| other.stem() != name.stem()),
+                names[at + 1..]
+                    .iter()
+                    .all(|other| other.workload_prefix() != name.workload_prefix()),
                 "{name:?}"
             );
         }

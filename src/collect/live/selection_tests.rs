@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use proptest::prelude::*;
 
-use super::selection::{MOST_NAMED_PER_STEM, MOST_STEMS, PodName, Query, ReadPod, Selection, TooManyQueries};
-use crate::inventory::component_pod::{is_etcd, may_be_component};
+use super::selection::{
+    ComponentPodSelection, FetchedPod, MOST_NAMED_PER_STEM, MOST_STEMS, PodName, PodQuery, TooManyQueries,
+};
+use crate::inventory::component_pod::{is_etcd_member_pod, may_be_component_pod};
 use crate::inventory::observed::{Meta, ObservedContainer, ObservedPod};
 
 /// A workload: how it names its pods, its name, a label, an image, and how many pods it has.
@@ -100,25 +102,26 @@ fn pods_of_workloads(workloads: &[Workload]) -> Vec<ObservedPod> {
     pods.into_values().collect()
 }
 
-fn to_read_pod(pod: &ObservedPod) -> ReadPod {
+fn to_read_pod(pod: &ObservedPod) -> FetchedPod {
     let images = pod
         .containers
         .iter()
         .filter_map(|container| container.image.as_deref());
     let namespace = pod.meta.namespace.as_deref();
-    if may_be_component(namespace, &pod.meta.name, &pod.meta.labels, images, None) || is_etcd(&pod.meta, None)
+    if may_be_component_pod(namespace, &pod.meta.name, &pod.meta.labels, images, None)
+        || is_etcd_member_pod(&pod.meta, None)
     {
-        ReadPod::with_component(pod.clone())
+        FetchedPod::from_component_pod(pod.clone())
     } else {
-        ReadPod::without_component(pod.meta.clone())
+        FetchedPod::from_non_component_pod(pod.meta.clone())
     }
 }
 
-fn pods_matching(pods: &[ObservedPod], query: &Query) -> Vec<ReadPod> {
+fn pods_matching(pods: &[ObservedPod], query: &PodQuery) -> Vec<FetchedPod> {
     let selects = |pod: &&ObservedPod| match query {
-        Query::All => true,
-        Query::Named(name) => pod.meta.name == *name,
-        Query::Labelled(selector) => {
+        PodQuery::All => true,
+        PodQuery::Named(name) => pod.meta.name == *name,
+        PodQuery::Labelled(selector) => {
             let (key, values) = selector.split_once(" in ").or(selector.split_once('=')).unwrap();
             let values = values.trim_matches(['(', ')']);
             pod.meta
@@ -134,22 +137,22 @@ fn pods_matching(pods: &[ObservedPod], query: &Query) -> Vec<ReadPod> {
 fn run_selection(
     listed: &[ObservedPod],
     now: &[ObservedPod],
-) -> Result<(Selection, Vec<Query>), TooManyQueries> {
+) -> Result<(ComponentPodSelection, Vec<PodQuery>), TooManyQueries> {
     let names = listed
         .iter()
-        .map(|pod| PodName::new(&pod.meta.name, pod.node.as_deref()));
-    let mut selection = Selection::new(names.collect());
-    for query in Query::for_component_labels() {
-        selection.add_read_pods(pods_matching(now, &query));
+        .map(|pod| PodName::split_into_workload_and_suffix(&pod.meta.name, pod.node.as_deref()));
+    let mut selection = ComponentPodSelection::new(names.collect());
+    for query in PodQuery::for_component_labels() {
+        selection.add_fetched_pods(pods_matching(now, &query));
     }
     let mut asked = Vec::new();
     loop {
-        let queries = selection.next_queries()?;
+        let queries = selection.next_queries_for_unfetched_pods()?;
         if queries.is_empty() {
             return Ok((selection, asked));
         }
         for query in queries {
-            selection.add_read_pods(pods_matching(now, &query));
+            selection.add_fetched_pods(pods_matching(now, &query));
             asked.push(query);
         }
     }
@@ -185,7 +188,7 @@ proptest! {
     fn the_selection_finds_what_the_whole_list_gives(workloads in prop::collection::vec(any_workload(), 0..20)) {
         let pods = pods_of_workloads(&workloads);
         if let Ok((selection, _)) = run_selection(&pods, &pods) {
-            let (found, listed) = selection.into_components_and_count();
+            let (found, listed) = selection.into_component_pods_and_total_pod_count();
             prop_assert_eq!(listed, pods.len());
             prop_assert_eq!(names(found), component_names(&pods));
         } else {
@@ -201,7 +204,7 @@ proptest! {
     ) {
         let (before, after) = (pods_of_workloads(&before), pods_of_workloads(&after));
         if let Ok((selection, _)) = run_selection(&before, &after) {
-            let found = names(selection.into_components_and_count().0);
+            let found = names(selection.into_component_pods_and_total_pod_count().0);
             prop_assert!(found.is_subset(&component_names(&after)));
         }
     }
@@ -223,11 +226,14 @@ fn one_pod_of_a_stem_is_asked_for_and_the_rest_by_a_label_that_they_share() {
         (4, "lone", None, KUBE_PROXY, 3),
     ]);
     let (selection, asked) = run_selection(&pods, &pods).unwrap();
-    assert_eq!(names(selection.into_components_and_count().0).len(), 23);
+    assert_eq!(
+        names(selection.into_component_pods_and_total_pod_count().0).len(),
+        23
+    );
     let by_label: Vec<_> = asked
         .iter()
-        .filter(|query| matches!(query, Query::Labelled(_)))
-        .map(Query::url_parameters)
+        .filter(|query| matches!(query, PodQuery::Labelled(_)))
+        .map(PodQuery::url_parameters)
         .collect();
     assert_eq!(by_label, ["labelSelector=app%3Dnet"]);
     assert_eq!(asked.len(), 1 + 1 + 1 + 3, "{asked:?}");
@@ -238,7 +244,10 @@ fn the_members_of_etcd_cost_no_request() {
     let pods = pods_of_workloads(&[(4, "etcd", Some(("component", "etcd")), "etcd:3.6.4-0", 3)]);
     let (selection, asked) = run_selection(&pods, &pods).unwrap();
     assert_eq!(asked, []);
-    assert_eq!(selection.into_components_and_count().0.len(), pods.len());
+    assert_eq!(
+        selection.into_component_pods_and_total_pod_count().0.len(),
+        pods.len()
+    );
 }
 
 #[test]
@@ -252,8 +261,8 @@ fn a_watch_leaves_out_large_workloads_whose_label_no_component_has() {
     ]);
     let (selection, _) = run_selection(&pods, &pods).unwrap();
     assert_eq!(
-        selection.watch_query(),
-        Query::Labelled("k8s-app!=cilium".to_owned())
+        selection.query_for_pods_to_watch(),
+        PodQuery::Labelled("k8s-app!=cilium".to_owned())
     );
 }
 
@@ -262,8 +271,11 @@ fn too_many_stems_are_not_asked_for() {
     let workloads: Vec<_> = (0..=MOST_STEMS)
         .map(|index| format!("workload-{}", char::from(b'a' + u8::try_from(index).unwrap())))
         .collect();
-    let pod = |name: &String| PodName::new(name, None);
-    let ask = |count: usize| Selection::new(workloads[..count].iter().map(pod).collect()).next_queries();
+    let pod = |name: &String| PodName::split_into_workload_and_suffix(name, None);
+    let ask = |count: usize| {
+        ComponentPodSelection::new(workloads[..count].iter().map(pod).collect())
+            .next_queries_for_unfetched_pods()
+    };
     assert_eq!(ask(MOST_STEMS).map(|queries| queries.len()), Ok(MOST_STEMS));
     assert_eq!(ask(MOST_STEMS + 1), Err(TooManyQueries));
 }
@@ -283,15 +295,16 @@ fn of_two_copies_the_newer_one_counts() {
         (OTHER, KUBE_PROXY, vec!["new"]),
     ] {
         for new_comes_first in [false, true] {
-            let mut selection = Selection::new(vec![PodName::new("kube-proxy", None)]);
+            let mut selection =
+                ComponentPodSelection::new(vec![PodName::split_into_workload_and_suffix("kube-proxy", None)]);
             let mut copies = [pod("old", old, "9"), pod("new", new, "10")];
             if new_comes_first {
                 copies.reverse();
             }
             for copy in copies {
-                selection.add_read_pods(vec![copy]);
+                selection.add_fetched_pods(vec![copy]);
             }
-            let (found, listed) = selection.into_components_and_count();
+            let (found, listed) = selection.into_component_pods_and_total_pod_count();
             let nodes: Vec<_> = found.iter().filter_map(|pod| pod.node.as_deref()).collect();
             assert_eq!((nodes, listed), (expected.clone(), 1), "{old} then {new}");
         }

@@ -3,30 +3,30 @@
 
 use compact_str::CompactString;
 
-use super::other_pods::OtherPods;
-use super::reader::List;
-use crate::collect::cap::Cap;
+use super::other_pods::NonComponentPods;
+use super::reader::WatchedList;
+use crate::collect::cap::ObjectCountCap;
 use crate::collect::wire::event::{Change, Object};
-use crate::collect::wire::{SeenPod, json, proto};
+use crate::collect::wire::{DecodedPod, json, proto};
 use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::extras::Extras;
-use crate::inventory::has_no_pods;
-use crate::inventory::labels::Wanted;
+use crate::inventory::labels::WantedMetadataKeys;
+use crate::inventory::lacks_kube_system_pods;
 use crate::inventory::observed::{
     Listing, Meta, Observed, ObservedLease, ObservedNode, ObservedPod, count_live_leases,
     lease_liveness_by_host,
 };
 use crate::inventory::read_gap::{ReadGap, Resource};
 
-pub(super) struct Store {
+pub(super) struct WatchedObjectStore {
     /// The cluster's objects. Each list is sorted by [`namespace_and_name`], and its objects have no resource version.
-    /// The gap for unlisted nodes is left out, because any event can change it.
+    /// Which nodes have pods but no Node object is not stored but computed on demand, because any event can change it.
     observed: Observed,
-    other_pods: OtherPods,
+    other_pods: NonComponentPods,
 }
 
-impl Store {
-    pub(super) fn new(observed: Observed, other_pods: OtherPods) -> Self {
+impl WatchedObjectStore {
+    pub(super) fn new(observed: Observed, other_pods: NonComponentPods) -> Self {
         let mut store = Self {
             observed: Observed::default(),
             other_pods,
@@ -37,54 +37,61 @@ impl Store {
 
     /// Replaces the stored objects, and returns whether anything has changed.
     pub(super) fn replace_all_and_tell_if_changed(&mut self, mut observed: Observed) -> bool {
-        sort_and_forget_versions(&mut observed.nodes);
-        sort_and_forget_versions(&mut observed.pods);
-        sort_and_forget_versions(&mut observed.leases);
+        sort_and_clear_resource_versions(&mut observed.nodes);
+        sort_and_clear_resource_versions(&mut observed.pods);
+        sort_and_clear_resource_versions(&mut observed.leases);
         observed
             .gaps
             .retain(|gap| !matches!(gap, ReadGap::UnlistedNodes { .. }));
         std::mem::replace(&mut self.observed, observed) != self.observed
     }
 
-    /// The cluster as a new read of all lists would return it.
-    pub(super) fn observed(&self) -> Observed {
+    /// The current state of the cluster, equal to what listing everything again would return.
+    pub(super) fn current_cluster_state(&self) -> Observed {
         let mut observed = self.observed.clone();
         observed
             .gaps
-            .extend(self.other_pods.gap_for_unlisted_nodes(&observed));
+            .extend(self.other_pods.gap_for_nodes_missing_from_node_list(&observed));
         observed
     }
 
-    pub(super) fn hosted_namespace(&self) -> Option<&str> {
+    pub(super) fn hosted_control_plane_namespace(&self) -> Option<&str> {
         self.observed.hosted.as_deref()
     }
 
     /// Whether the list of DaemonSets is missing or incomplete in `new_read`, and was whole before.
     pub(super) fn is_daemon_set_list_newly_incomplete(&self, new_read: &Observed) -> bool {
-        let lacks = |read: &Observed| read.gaps.iter().any(|it| it.may_lack(Resource::DaemonSets));
+        let lacks = |read: &Observed| {
+            read.gaps
+                .iter()
+                .any(|it| it.may_lack_any_object_of(Resource::DaemonSets))
+        };
         lacks(new_read) && !lacks(&self.observed)
     }
 
-    /// Whether the gap for filtered lists is a required one; `None` if the lists do not seem to be filtered by a proxy.
-    pub(super) fn is_gap_for_filtered_lists_required(&self) -> Option<bool> {
+    /// If a proxy seems to filter the lists (kube-system has no pods, or pods run on nodes that are not listed), whether
+    /// the missing data is required for a verdict. `None` if nothing seems to be filtered.
+    pub(super) fn does_proxy_filtering_hide_required_data(&self) -> Option<bool> {
         let unlisted = || {
             Some(
                 self.other_pods
-                    .gap_for_unlisted_nodes(&self.observed)?
-                    .is_required(),
+                    .gap_for_nodes_missing_from_node_list(&self.observed)?
+                    .makes_verdict_unknown(),
             )
         };
-        has_no_pods(&self.observed).then_some(true).or_else(unlisted)
+        lacks_kube_system_pods(&self.observed)
+            .then_some(true)
+            .or_else(unlisted)
     }
 
-    /// Applies a change, and returns whether it can affect a report. `None` if the object cannot be read or the list has
-    /// become too long: a new list reports that as a gap.
-    pub(super) fn apply_change_and_tell_if_relevant(
+    /// Applies a watch event, and returns whether it can affect a report. `None` if the object cannot be read or the list
+    /// has become too long: the cluster must then be listed again, which reports that as missing data.
+    pub(super) fn try_apply_and_tell_if_report_may_change(
         &mut self,
-        list: List,
+        list: WatchedList,
         change: Change,
-        wanted: &Wanted,
-        cap: Cap,
+        labels_to_keep: &WantedMetadataKeys,
+        cap: ObjectCountCap,
     ) -> Option<bool> {
         let (name, object) = match change {
             Change::Written(name, object) => (name, Some(object)),
@@ -99,26 +106,26 @@ impl Store {
             ..
         } = &mut self.observed;
         match list {
-            List::Nodes => {
+            WatchedList::Nodes => {
                 let node = match object {
-                    Some(Object::Protobuf(bytes)) => Some(proto::node(bytes, wanted).ok()?),
-                    Some(Object::Json(text)) => Some(json::node(&text, wanted).ok()?),
+                    Some(Object::Protobuf(bytes)) => Some(proto::node(bytes, labels_to_keep).ok()?),
+                    Some(Object::Json(text)) => Some(json::node(&text, labels_to_keep).ok()?),
                     None => None,
                 };
-                set_object_and_tell_if_changed(nodes, cap, (COMPONENT_NAMESPACE, &name), node)
+                try_set_or_delete_and_tell_if_changed(nodes, cap, (COMPONENT_NAMESPACE, &name), node)
             }
-            List::Pods => {
+            WatchedList::Pods => {
                 let hosted = hosted.as_deref();
                 let pod = match object {
-                    Some(Object::Protobuf(bytes)) => proto::pod(bytes, wanted, hosted).ok()?,
-                    Some(Object::Json(text)) => json::pod(&text, wanted, hosted).ok()?,
-                    None => SeenPod::Elsewhere,
+                    Some(Object::Protobuf(bytes)) => proto::pod(bytes, labels_to_keep, hosted).ok()?,
+                    Some(Object::Json(text)) => json::pod(&text, labels_to_keep, hosted).ok()?,
+                    None => DecodedPod::Elsewhere,
                 };
                 let others = &mut self.other_pods;
-                let (known, shown) = (others.len(), others.node_of(&name));
+                let (known, shown) = (others.len(), others.node_of_daemon_set_pod(&name));
                 others.remove(&name);
-                others.add(&pod, cap);
-                let is_changed = set_object_and_tell_if_changed(
+                others.add_if_not_component(&pod, cap);
+                let is_changed = try_set_or_delete_and_tell_if_changed(
                     pods,
                     cap,
                     (hosted.unwrap_or(COMPONENT_NAMESPACE), &name),
@@ -128,7 +135,7 @@ impl Store {
                     *listed = (*listed + others.len()).saturating_sub(known);
                 }
                 // Other pods matter only as the first or the last one, or on a node that is not listed.
-                let shown = [shown, others.node_of(&name)];
+                let shown = [shown, others.node_of_daemon_set_pod(&name)];
                 let is_unlisted = |node: &CompactString| {
                     nodes
                         .items()
@@ -138,7 +145,7 @@ impl Store {
                 let shows_other = shown[0] != shown[1] && shown.iter().flatten().any(is_unlisted);
                 Some(is_changed || shows_other || (known == 0) != (others.len() == 0))
             }
-            List::Leases => {
+            WatchedList::Leases => {
                 let lease = match object {
                     Some(Object::Protobuf(bytes)) => proto::lease(bytes).ok()?,
                     Some(Object::Json(text)) => json::lease(&text).ok()?,
@@ -147,14 +154,14 @@ impl Store {
                 let shown =
                     |leases: &[ObservedLease]| (count_live_leases(leases), lease_liveness_by_host(leases));
                 let before = shown(leases.items());
-                set_object_and_tell_if_changed(leases, cap, (COMPONENT_NAMESPACE, &name), lease)?;
+                try_set_or_delete_and_tell_if_changed(leases, cap, (COMPONENT_NAMESPACE, &name), lease)?;
                 Some(shown(leases.items()) != before)
             }
         }
     }
 
-    /// A copy with only the objects of the watched lists.
-    pub(super) fn watched_objects(&self) -> Observed {
+    /// A copy of the cluster's state with only the watched Nodes, Pods and Leases, without the data that is polled.
+    pub(super) fn copy_of_watched_lists_only(&self) -> Observed {
         let mut observed = Observed {
             versions: Vec::new(),
             connections: None,
@@ -173,14 +180,14 @@ impl Store {
     }
 }
 
-trait Stored: PartialEq {
+trait StoredObject: PartialEq {
     fn meta(&self) -> &Meta;
     fn forget_resource_version(&mut self);
 }
 
 macro_rules! stored {
     ($($kind:ty),+) => {$(
-        impl Stored for $kind {
+        impl StoredObject for $kind {
             fn meta(&self) -> &Meta {
                 &self.meta
             }
@@ -202,29 +209,30 @@ fn namespace_and_name(meta: &Meta) -> (&str, &str) {
     )
 }
 
-fn sort_and_forget_versions<T: Stored>(listing: &mut Listing<T>) {
+fn sort_and_clear_resource_versions<T: StoredObject>(listing: &mut Listing<T>) {
     if let Listing::Read { items, .. } = listing {
         items.iter_mut().for_each(T::forget_resource_version);
         items.sort_by(|one, other| namespace_and_name(one.meta()).cmp(&namespace_and_name(other.meta())));
     }
 }
 
-/// Adds, replaces or removes an object, and returns whether the list is different now.
-fn set_object_and_tell_if_changed<T: Stored>(
+/// Adds or replaces the object of this namespace and name, or removes it if `new_object` is `None`. Returns whether the list
+/// is different now; `None` if the change cannot be applied or the list exceeds `cap`.
+fn try_set_or_delete_and_tell_if_changed<T: StoredObject>(
     listing: &mut Listing<T>,
-    cap: Cap,
-    object_key: (&str, &str),
-    mut new: Option<T>,
+    cap: ObjectCountCap,
+    key_namespace_and_name: (&str, &str),
+    mut new_object: Option<T>,
 ) -> Option<bool> {
     let Listing::Read { items, listed, .. } = listing else {
         return None;
     };
-    if let Some(new) = &mut new {
+    if let Some(new) = &mut new_object {
         new.forget_resource_version();
     }
-    let found = items.binary_search_by(|item| namespace_and_name(item.meta()).cmp(&object_key));
-    match (found, new) {
-        (_, Some(new)) if namespace_and_name(new.meta()) != object_key => return None,
+    let found = items.binary_search_by(|item| namespace_and_name(item.meta()).cmp(&key_namespace_and_name));
+    match (found, new_object) {
+        (_, Some(new)) if namespace_and_name(new.meta()) != key_namespace_and_name => return None,
         (Err(_), None) => return Some(false),
         (Ok(index), Some(new)) if items[index] == new => return Some(false),
         (Ok(index), Some(new)) => items[index] = new,
@@ -246,24 +254,24 @@ mod tests {
 
     use super::*;
 
-    fn store() -> Store {
-        Store::new(
+    fn store() -> WatchedObjectStore {
+        WatchedObjectStore::new(
             Observed {
                 nodes: Listing::whole(Vec::new()),
                 pods: Listing::whole(Vec::new()),
                 ..Observed::default()
             },
-            OtherPods::default(),
+            NonComponentPods::default(),
         )
     }
 
-    fn write(store: &mut Store, list: List, object: &Value) -> Option<bool> {
+    fn write(store: &mut WatchedObjectStore, list: WatchedList, object: &Value) -> Option<bool> {
         let name = object["metadata"]["name"].as_str().unwrap().to_owned();
-        store.apply_change_and_tell_if_relevant(
+        store.try_apply_and_tell_if_report_may_change(
             list,
             Change::Written(name, Object::Json(object.to_string())),
-            &Wanted::default(),
-            Cap::for_mebibytes(1),
+            &WantedMetadataKeys::default(),
+            ObjectCountCap::for_memory_in_mebibytes(1),
         )
     }
 
@@ -280,7 +288,7 @@ mod tests {
             (node("3", json!("v1.36.0")), Some(true)),
             (node("4", json!([])), None),
         ] {
-            assert_eq!(write(&mut store, List::Nodes, &node), expected, "{node}");
+            assert_eq!(write(&mut store, WatchedList::Nodes, &node), expected, "{node}");
         }
         assert_eq!(store.observed.nodes.items().len(), 1);
     }
@@ -291,7 +299,7 @@ mod tests {
         let mut add = |index: usize| {
             write(
                 &mut store,
-                List::Nodes,
+                WatchedList::Nodes,
                 &json!({"metadata": {"name": format!("n{index}")}}),
             )
         };
@@ -310,7 +318,7 @@ mod tests {
         ] {
             let pod = json!({"metadata": {"name": "net", "namespace": "kube-system"},
                              "spec": {"containers": [{"name": "main", "image": image}]}});
-            assert_eq!(write(&mut store, List::Pods, &pod), Some(is_changed));
+            assert_eq!(write(&mut store, WatchedList::Pods, &pod), Some(is_changed));
             assert_eq!(store.observed.pods.items().len(), kept);
         }
     }

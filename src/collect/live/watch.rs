@@ -10,25 +10,26 @@ use tokio::task::JoinSet;
 use tokio::time::{Instant, timeout_at};
 
 use super::encoding::{Encoding, PROTOBUF};
-use super::pods::pods_path;
-use super::reader::{ClusterReader, List, LiveRequest};
-use super::request::{Requests, Tries, percent_encoded};
+use super::pods::pods_api_path;
+use super::reader::{ClusterReadRequest, ClusterReader, WatchedList};
+use super::request::{RequestSender, RetryCounter, percent_encoded};
 use super::resources::{LEASES_PATH, LEASES_QUERY, NODES_PATH};
-use super::selection::Query;
-use super::store::Store;
+use super::selection::PodQuery;
+use super::store::WatchedObjectStore;
 use crate::collect::connect::Connection;
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::wire::event::{Change, EventError, EventReader};
 use crate::inventory::component::COMPONENT_NAMESPACE;
-use crate::text::excerpt;
+use crate::text::short_escaped_excerpt;
 
 const ROUND_DURATION: Duration = Duration::from_secs(10);
-/// After this many rounds of watching only a selection of pods, the cluster is listed again.
+/// If the watch of pods excludes some workloads, the cluster is listed again after this many watch requests of
+/// [`ROUND_DURATION`] each.
 const SELECTED_ROUNDS: u64 = 30;
-/// The number of watch rounds after which a cluster is listed again if a few nodes have pods but are not listed. Pods
-/// outlive a deleted Node by a minute or more.
+/// If a few nodes have pods but no Node object, the cluster is listed again after this many watch requests of
+/// [`ROUND_DURATION`] each. The pods of a deleted Node remain for a minute or more, so the mismatch may be temporary.
 const UNLISTED_ROUNDS: u64 = 6;
-/// Changes within this time are reported together.
+/// After a watch event, further events are collected for this time, so that they are reported as one change.
 const DEBOUNCE: Duration = Duration::from_millis(200);
 
 /// Why the objects of a watched cluster are no longer up to date.
@@ -36,7 +37,7 @@ const DEBOUNCE: Duration = Duration::from_millis(200);
 pub(super) enum WatchError {
     #[error("the watch failed: {0}")]
     Request(#[from] RequestError),
-    #[error("the server ended the watch: {}", excerpt(.0))]
+    #[error("the server ended the watch: {}", short_escaped_excerpt(.0))]
     Ended(String),
     #[error("the watch was closed early")]
     Closed,
@@ -52,61 +53,70 @@ pub(super) enum WatchError {
 
 enum WatchMessage {
     Change(Change),
-    /// The end of a round, with the last resource version.
+    /// A watch request has ended: at its timeout with the last resource version, or with an error.
     End(Result<String, WatchError>),
 }
 
-pub(super) struct Watches {
-    pub(super) store: Store,
-    /// The store contains every change up to this time.
+pub(super) struct ClusterWatches {
+    pub(super) store: WatchedObjectStore,
+    /// The time up to which every change in the cluster has been applied to `store`.
     pub(super) as_of: Instant,
-    /// How many rounds were completed.
+    /// How many times the watches of all lists have run to their regular timeout, [`ROUND_DURATION`].
     pub(super) rounds: u64,
     /// The lists whose watch is not running, each with the version to continue from.
-    ended: Vec<(List, String)>,
+    ended: Vec<(WatchedList, String)>,
     round: Option<WatchRound>,
-    pods: Query,
+    pods: PodQuery,
 }
 
 struct WatchRound {
     begun: Instant,
-    messages: Receiver<(List, WatchMessage)>,
+    messages: Receiver<(WatchedList, WatchMessage)>,
     /// The tasks that run the watches. Dropping them closes the watches.
     _tasks: JoinSet<()>,
 }
 
-impl Watches {
-    pub(super) fn new(store: Store, versions: Vec<(List, String)>, pods: Query, as_of: Instant) -> Self {
+impl ClusterWatches {
+    pub(super) fn new(
+        store: WatchedObjectStore,
+        resource_versions: Vec<(WatchedList, String)>,
+        pods_to_watch: PodQuery,
+        listed_at: Instant,
+    ) -> Self {
         Self {
             store,
-            as_of,
+            as_of: listed_at,
             rounds: 0,
-            ended: versions,
+            ended: resource_versions,
             round: None,
-            pods,
+            pods: pods_to_watch,
         }
     }
 
-    /// Whether the cluster must be listed again: a workload that is left out may run a component by now, and no event
-    /// shows that a proxy has stopped filtering.
+    /// Whether it is time to list the whole cluster again, for what watches cannot show: a workload that the watch of pods
+    /// excludes may run a Kubernetes component by now, or a proxy may have stopped filtering the lists.
     pub(super) fn must_list_cluster_again(&self) -> bool {
-        let rounds = match self.store.is_gap_for_filtered_lists_required() {
+        let rounds = match self.store.does_proxy_filtering_hide_required_data() {
             Some(true) => 1,
             Some(false) => UNLISTED_ROUNDS,
-            None if self.pods == Query::All => return false,
+            None if self.pods == PodQuery::All => return false,
             None => SELECTED_ROUNDS,
         };
         self.rounds >= rounds
     }
 
-    /// Waits for a change or the end of a round, and returns whether anything has changed.
-    pub(super) async fn wait_for_change(
+    /// Waits until an object changes or the current watch requests reach their timeout, and returns whether anything has
+    /// changed.
+    pub(super) async fn wait_and_tell_if_cluster_changed(
         &mut self,
         connection: &Connection,
-        request: &LiveRequest,
+        request: &ClusterReadRequest,
         is_credential_expired: impl Fn() -> bool,
     ) -> Result<bool, WatchError> {
-        let mut round = self.round.take().unwrap_or_else(|| self.start_round(connection));
+        let mut round = self
+            .round
+            .take()
+            .unwrap_or_else(|| self.start_watch_requests(connection));
         let mut due = None;
         while due.is_none_or(|due| Instant::now() < due) {
             // The requests have time limits of their own, so without a change this only repeats the loop.
@@ -116,7 +126,7 @@ impl Watches {
                 Ok(Some((list, WatchMessage::Change(change)))) => {
                     if self
                         .store
-                        .apply_change_and_tell_if_relevant(
+                        .try_apply_and_tell_if_report_may_change(
                             list,
                             change,
                             &request.wanted,
@@ -132,7 +142,9 @@ impl Watches {
                 Ok(None) if is_credential_expired() => return Ok(due.is_some()),
                 Ok(None) => {
                     let as_of = Instant::now().min(round.begun + ROUND_DURATION);
-                    let is_changed = self.reread_unwatched_data(connection, request).await?;
+                    let is_changed = self
+                        .reread_unwatched_and_tell_if_changed(connection, request)
+                        .await?;
                     (self.as_of, self.rounds) = (as_of, self.rounds + 1);
                     return Ok(is_changed || due.is_some());
                 }
@@ -142,17 +154,19 @@ impl Watches {
         Ok(true)
     }
 
-    fn start_round(&mut self, connection: &Connection) -> WatchRound {
+    fn start_watch_requests(&mut self, connection: &Connection) -> WatchRound {
         let (sender, messages) = channel(1);
         let mut tasks = JoinSet::new();
         for (list, version) in std::mem::take(&mut self.ended) {
             let (requests, sender) = (
-                Requests::with_timeout(connection, ROUND_DURATION * 2),
+                RequestSender::with_timeout(connection, ROUND_DURATION * 2),
                 sender.clone(),
             );
-            let path = self.list_path(list);
+            let path = self.list_path_ending_in_query_separator(list);
             tasks.spawn(async move {
-                let end = watch_for_one_round(&requests, &path, (list, version), &sender).await;
+                let end =
+                    watch_until_timeout_and_get_last_version(&requests, &path, (list, version), &sender)
+                        .await;
                 let _ = sender.send((list, WatchMessage::End(end))).await;
             });
         }
@@ -163,31 +177,32 @@ impl Watches {
         }
     }
 
-    /// Reads again the data that is not watched, and returns whether it has changed. A watch is served from the
-    /// apiserver's cache and continues without etcd, so a list of one object checks that the cache is up to date.
-    async fn reread_unwatched_data(
+    /// Polls the data that has no watch, such as `/version`, and returns whether it has changed. Also lists one object to
+    /// check that the watches are up to date, because they are served from the kube-apiserver's cache and continue without
+    /// etcd.
+    async fn reread_unwatched_and_tell_if_changed(
         &mut self,
         connection: &Connection,
-        request: &LiveRequest,
+        request: &ClusterReadRequest,
     ) -> Result<bool, WatchError> {
         let reader = ClusterReader::new(
             connection,
-            Requests::with_timeout(connection, ROUND_DURATION),
+            RequestSender::with_timeout(connection, ROUND_DURATION),
             request,
         );
         let list = if reader.hosted.is_some() {
-            List::Pods
+            WatchedList::Pods
         } else {
-            List::Leases
+            WatchedList::Leases
         };
-        let path = format!("{}limit=1", self.list_path(list));
+        let path = format!("{}limit=1", self.list_path_ending_in_query_separator(list));
         let (listed, version, outside) = tokio::join!(
             reader.requests.get_small_json(&path),
-            reader.read_version(),
-            reader.read_pods_outside_kube_system()
+            reader.read_server_version(),
+            reader.read_component_pods_outside_kube_system()
         );
         listed?;
-        let mut observed = self.store.watched_objects();
+        let mut observed = self.store.copy_of_watched_lists_only();
         reader
             .read_unwatched_data_into(version, outside, &mut observed)
             .await;
@@ -197,54 +212,57 @@ impl Watches {
         Ok(self.store.replace_all_and_tell_if_changed(observed))
     }
 
-    /// The path of a list, ready for more parameters.
-    fn list_path(&self, list: List) -> String {
-        let namespace = self.store.hosted_namespace();
+    /// The request path of a list with its selector. It ends in `?` or `&`, so that more parameters can be appended.
+    fn list_path_ending_in_query_separator(&self, list: WatchedList) -> String {
+        let namespace = self.store.hosted_control_plane_namespace();
         match list {
-            List::Nodes => format!("{NODES_PATH}?"),
-            List::Pods if self.pods != Query::All => {
+            WatchedList::Nodes => format!("{NODES_PATH}?"),
+            WatchedList::Pods if self.pods != PodQuery::All => {
                 format!(
                     "{}?{}&",
-                    pods_path(COMPONENT_NAMESPACE),
+                    pods_api_path(COMPONENT_NAMESPACE),
                     self.pods.url_parameters()
                 )
             }
-            List::Pods => format!("{}?", pods_path(namespace.unwrap_or(COMPONENT_NAMESPACE))),
-            List::Leases => format!("{LEASES_PATH}?{LEASES_QUERY}&"),
+            WatchedList::Pods => format!("{}?", pods_api_path(namespace.unwrap_or(COMPONENT_NAMESPACE))),
+            WatchedList::Leases => format!("{LEASES_PATH}?{LEASES_QUERY}&"),
         }
     }
 }
 
-/// Watches a list for one round, and returns the last resource version.
-async fn watch_for_one_round(
-    requests: &Requests,
+/// Sends one watch request, forwards its events until the server ends it after [`ROUND_DURATION`], and returns the last
+/// resource version.
+async fn watch_until_timeout_and_get_last_version(
+    requests: &RequestSender,
     path: &str,
-    (list, mut version): (List, String),
-    sender: &Sender<(List, WatchMessage)>,
+    (list, mut resource_version): (WatchedList, String),
+    sender: &Sender<(WatchedList, WatchMessage)>,
 ) -> Result<String, WatchError> {
-    let (seconds, from) = (ROUND_DURATION.as_secs(), percent_encoded(&version));
+    let (seconds, from) = (ROUND_DURATION.as_secs(), percent_encoded(&resource_version));
     let path =
         format!("{path}watch=true&allowWatchBookmarks=true&timeoutSeconds={seconds}&resourceVersion={from}");
     let begun = Instant::now();
     let mut answer = requests
-        .get_with_retries(&path, PROTOBUF, &mut Tries::default())
+        .get_with_retries(&path, PROTOBUF, &mut RetryCounter::default())
         .await?;
     let mut events = EventReader::new(answer.encoding == Encoding::Protobuf);
     let failed = |error| match error {
-        EventError::Ended(why) => {
-            WatchError::Ended(requests.console.mask(why.as_deref().unwrap_or("no reason given")))
-        }
+        EventError::Ended(why) => WatchError::Ended(
+            requests
+                .console
+                .mask_credentials(why.as_deref().unwrap_or("no reason given")),
+        ),
         EventError::Invalid => WatchError::Invalid,
     };
     while let Some(chunk) = answer.next_chunk().await? {
         events.push(&chunk);
         while let Some(event) = events.event().map_err(failed)? {
-            version = event.version;
+            resource_version = event.version;
             let _ = sender.send((list, WatchMessage::Change(event.change))).await;
         }
     }
     match (events.is_empty(), begun.elapsed() >= ROUND_DURATION * 9 / 10) {
-        (true, true) => Ok(version),
+        (true, true) => Ok(resource_version),
         // A proxy that answers every watch with an empty body must not look like a cluster without changes.
         (true, false) => Err(WatchError::Closed),
         (false, _) => Err(WatchError::Invalid),
@@ -254,19 +272,19 @@ async fn watch_for_one_round(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::collect::live::other_pods::OtherPods;
+    use crate::collect::live::other_pods::NonComponentPods;
     use crate::inventory::observed::{Listing, Observed};
 
     #[test]
     fn a_selection_of_pods_is_made_again_after_five_minutes() {
         let must_list_cluster_again = |pods, seconds| {
-            let mut watches = Watches::new(
-                Store::new(
+            let mut watches = ClusterWatches::new(
+                WatchedObjectStore::new(
                     Observed {
                         pods: Listing::whole(Vec::new()),
                         ..Observed::default()
                     },
-                    OtherPods::default(),
+                    NonComponentPods::default(),
                 ),
                 Vec::new(),
                 pods,
@@ -275,8 +293,8 @@ mod tests {
             watches.rounds = seconds / ROUND_DURATION.as_secs();
             watches.must_list_cluster_again()
         };
-        let some = || Query::Labelled("app!=net".to_owned());
+        let some = || PodQuery::Labelled("app!=net".to_owned());
         assert!(!must_list_cluster_again(some(), 299) && must_list_cluster_again(some(), 300));
-        assert!(!must_list_cluster_again(Query::All, 300));
+        assert!(!must_list_cluster_again(PodQuery::All, 300));
     }
 }

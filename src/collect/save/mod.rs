@@ -1,9 +1,10 @@
 //! The small snapshot that people attach to a ticket: what a judgement needs and nothing else, as a List that `-f` and
 //! kubectl can read. Checking the snapshot gives the same report as checking the cluster.
 //!
-//! The items are Nodes, the Pods of components and etcd, Leases and `ClusterOperator`s with the fields that are read. Everything else
-//! (answers of `/version`, refused reads, the number of ignored pods, k0s controllers, disruption budgets) is in the member [`MEMBER`] of the List: kubectl
-//! ignores it, and no object of a cluster can set it. [`redact`] replaces names, and [`objects`] writes the items.
+//! The items are Nodes, the Pods of components and etcd, Leases and `ClusterOperator`s with the fields that are read.
+//! Everything else (answers of `/version`, refused reads, the number of ignored pods, k0s controllers, disruption
+//! budgets) is in the member [`MEMBER`] of the List: kubectl ignores it, and no object of a cluster can set it.
+//! [`redact`] replaces names, and [`objects`] writes the items.
 
 mod objects;
 mod redact;
@@ -18,11 +19,13 @@ use jiff::Timestamp;
 use crate::inventory::observed::Observed;
 pub(crate) use state::Saved;
 
-/// The key of the List's member that holds what its items cannot: server versions, failed reads and gaps.
+/// The key of the extra top-level field in a saved List. It holds what the items cannot: server versions, failed
+/// requests and other missing data.
 pub(crate) const MEMBER: &str = "kubectl-skew";
 
-/// Whether `save` wrote a file, judged by its first bytes, which are the same in every release. Indentation is ignored.
-pub(crate) fn is_written_by_save(file: impl Read) -> bool {
+/// Whether `kubectl skew save` wrote a file. Only its first bytes are compared, which are the same in every release.
+/// Indentation is ignored.
+pub(crate) fn is_output_of_save_command(file: impl Read) -> bool {
     let mut start = Vec::new();
     let is_read = file.take(512).read_to_end(&mut start).is_ok();
     start.retain(|byte| !byte.is_ascii_whitespace());
@@ -30,8 +33,8 @@ pub(crate) fn is_written_by_save(file: impl Read) -> bool {
     is_read && start.starts_with(own.as_bytes())
 }
 
-/// Writes a snapshot; with `redact`, every name is replaced by a stable stand-in. `captured_at` is when the
-/// dump was taken that the objects come from.
+/// Writes the file of `kubectl skew save`. With `redact`, every name is replaced by a stable placeholder. If the
+/// objects come from a dump, `captured_at` is when that was taken.
 pub fn save(
     observed: &Observed,
     captured_at: Option<Timestamp>,
@@ -40,16 +43,22 @@ pub fn save(
 ) -> io::Result<()> {
     let redacted = redact.then(|| redact::redact(observed));
     let observed = redacted.as_ref().unwrap_or(observed);
-    let saved = serde_json::to_string(&Saved::of(observed, captured_at))?;
+    let saved = serde_json::to_string(&Saved::from_observed(observed, captured_at))?;
     write!(
         into,
         "{{\n\"apiVersion\": \"v1\",\n\"kind\": \"List\",\n\"metadata\": {{\"resourceVersion\": \"\"}},\n\
          \"{MEMBER}\": {saved},\n\"items\": ["
     )?;
-    let items = (observed.nodes.items().iter().map(objects::node_item))
-        .chain(observed.pods.items().iter().map(objects::pod_item))
-        .chain(observed.leases.items().iter().map(objects::lease_item))
-        .chain(observed.operators.items().iter().map(objects::operator_item));
+    let items = (observed.nodes.items().iter().map(objects::node_to_saved_item))
+        .chain(observed.pods.items().iter().map(objects::pod_to_saved_item))
+        .chain(observed.leases.items().iter().map(objects::lease_to_saved_item))
+        .chain(
+            observed
+                .operators
+                .items()
+                .iter()
+                .map(objects::cluster_operator_to_saved_item),
+        );
     for (index, item) in items.enumerate() {
         into.write_all(if index == 0 { b"\n" } else { b",\n" })?;
         serde_json::to_writer(&mut *into, &item)?;

@@ -16,7 +16,7 @@ use crate::inventory::observed::{
 };
 use crate::platforms::local::KIND_PROVIDER;
 
-/// An object of a List.
+/// A Kubernetes object as `kubectl skew save` writes it into the `items` of its List.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Item {
@@ -47,30 +47,30 @@ enum Body {
     },
 }
 
-fn bytes(text: &str) -> Bytes {
+fn copy_to_bytes(text: &str) -> Bytes {
     Bytes::copy_from_slice(text.as_bytes())
 }
 
 fn bytes_or_empty(text: Option<&String>) -> Bytes {
-    text.map_or_default(|text| bytes(text))
+    text.map_or_default(|text| copy_to_bytes(text))
 }
 
 fn to_wire_entries(pairs: &[(String, String)]) -> Vec<Entry> {
     let entry = |(key, value): &(String, String)| Entry {
-        key: bytes(key),
-        value: bytes(value),
+        key: copy_to_bytes(key),
+        value: copy_to_bytes(value),
     };
     pairs.iter().map(entry).collect()
 }
 
 fn to_wire_metadata(meta: &Meta) -> ObjectMeta {
     let owner = meta.owner.iter().map(|owner| OwnerReference {
-        kind: bytes(&owner.kind),
-        name: bytes(&owner.name),
+        kind: copy_to_bytes(&owner.kind),
+        name: copy_to_bytes(&owner.name),
         controller: true,
     });
     ObjectMeta {
-        name: bytes(&meta.name),
+        name: copy_to_bytes(&meta.name),
         namespace: bytes_or_empty(meta.namespace.as_ref()),
         uid: bytes_or_empty(meta.uid.as_ref()),
         resource_version: bytes_or_empty(meta.resource_version.as_ref()),
@@ -83,25 +83,29 @@ fn to_wire_metadata(meta: &Meta) -> ObjectMeta {
     }
 }
 
-fn condition(name: &'static str, status: &str) -> Condition {
+fn node_condition(condition_type: &'static str, status: &str) -> Condition {
     Condition {
-        r#type: Bytes::from_static(name.as_bytes()),
-        status: bytes(status),
+        r#type: Bytes::from_static(condition_type.as_bytes()),
+        status: copy_to_bytes(status),
         last_heartbeat_time: None,
     }
 }
 
-pub(super) fn node_item(node: &ObservedNode) -> Item {
+pub(super) fn node_to_saved_item(node: &ObservedNode) -> Item {
     let hostname = node.hostname.iter().map(|name| NodeAddress {
         r#type: Bytes::from_static(b"Hostname"),
-        address: bytes(name),
+        address: copy_to_bytes(name),
     });
     let images = node.images.iter().map(|names| ContainerImage {
-        names: names.iter().map(|name| bytes(name)).collect(),
+        names: names.iter().map(|name| copy_to_bytes(name)).collect(),
     });
     let system = node.system.map(|it| it.to_string());
     let status = NodeStatus {
-        conditions: node.ready.iter().map(|ready| condition("Ready", ready)).collect(),
+        conditions: node
+            .ready
+            .iter()
+            .map(|ready| node_condition("Ready", ready))
+            .collect(),
         addresses: hostname.collect(),
         node_info: NodeSystemInfo {
             os_image: bytes_or_empty(
@@ -129,34 +133,35 @@ pub(super) fn node_item(node: &ObservedNode) -> Item {
         kind: "Node",
         metadata,
         body: Body::Node {
-            spec: node_spec(node),
+            spec: node_spec_to_save(node),
             status,
         },
     }
 }
 
 /// The `spec` to save for a Node. `None` if it would be empty and the Node's taints are unknown.
-fn node_spec(node: &ObservedNode) -> Option<NodeSpec> {
+fn node_spec_to_save(node: &ObservedNode) -> Option<NodeSpec> {
     let taints = node.taints.iter().map(|it| Taint {
-        key: bytes(&it.key),
-        value: bytes(&it.value),
-        effect: bytes(it.effect.unwrap_or_default()),
+        key: copy_to_bytes(&it.key),
+        value: copy_to_bytes(&it.value),
+        effect: copy_to_bytes(it.effect.unwrap_or_default()),
     });
     let spec = NodeSpec {
         unschedulable: node.cordoned,
         taints: taints.collect(),
-        provider_id: bytes(if node.is_of_kind { KIND_PROVIDER } else { "" }),
+        provider_id: copy_to_bytes(if node.is_of_kind { KIND_PROVIDER } else { "" }),
     };
     (node.shows_taints || spec != NodeSpec::default()).then_some(spec)
 }
 
-/// Whether this Node's taints are unknown, although its saved item would have the uid and spec that mark them as known.
-/// Only an older saved file has such Nodes.
-pub(super) fn wrongly_seems_to_show_taints(node: &ObservedNode) -> bool {
-    !node.shows_taints && node.meta.uid.is_some() && node_spec(node).is_some()
+/// Whether this Node's taints are unknown, but would look complete once it is saved. When a saved file is loaded, the
+/// taints of a Node with a uid and a spec count as complete. Only a Node from an older saved file can have both and still
+/// have unknown taints.
+pub(super) fn would_save_unknown_taints_as_known(node: &ObservedNode) -> bool {
+    !node.shows_taints && node.meta.uid.is_some() && node_spec_to_save(node).is_some()
 }
 
-pub(super) fn pod_item(pod: &ObservedPod) -> Item {
+pub(super) fn pod_to_saved_item(pod: &ObservedPod) -> Item {
     let spec = PodSpec {
         containers: pod.containers.iter().map(to_wire_container).collect(),
         node_name: bytes_or_empty(pod.node.as_ref()),
@@ -176,9 +181,13 @@ pub(super) fn pod_item(pod: &ObservedPod) -> Item {
 
 fn to_wire_container(container: &ObservedContainer) -> Container {
     Container {
-        name: bytes(&container.name),
+        name: copy_to_bytes(&container.name),
         image: bytes_or_empty(container.image.as_ref()),
-        command: container.kept_arguments().into_iter().map(Bytes::from).collect(),
+        command: container
+            .arguments_safe_to_keep()
+            .into_iter()
+            .map(Bytes::from)
+            .collect(),
         args: Vec::new(),
     }
 }
@@ -186,7 +195,7 @@ fn to_wire_container(container: &ObservedContainer) -> Container {
 fn to_wire_container_status(status: &observed::ContainerStatus) -> ContainerStatus {
     let mut reason = bytes_or_empty(status.not_running.as_ref().and_then(|it| it.reason.as_ref()));
     ContainerStatus {
-        name: bytes(&status.name),
+        name: copy_to_bytes(&status.name),
         state: ContainerState {
             waiting: status.waiting.then(|| Waiting {
                 reason: std::mem::take(&mut reason),
@@ -205,7 +214,7 @@ fn to_wire_container_status(status: &observed::ContainerStatus) -> ContainerStat
     }
 }
 
-pub(super) fn lease_item(lease: &ObservedLease) -> Item {
+pub(super) fn lease_to_saved_item(lease: &ObservedLease) -> Item {
     let spec = LeaseSpec {
         renew_time: lease.renewed.map(Into::into),
         ..LeaseSpec::default()
@@ -218,22 +227,22 @@ pub(super) fn lease_item(lease: &ObservedLease) -> Item {
     }
 }
 
-pub(super) fn operator_item(operator: &ObservedOperator) -> Item {
+pub(super) fn cluster_operator_to_saved_item(operator: &ObservedOperator) -> Item {
     let version = |(name, version): &(String, String)| OperandVersion {
-        name: bytes(name),
-        version: bytes(version),
+        name: copy_to_bytes(name),
+        version: copy_to_bytes(version),
     };
     let progressing = if operator.progressing { "True" } else { "False" };
     let progressing = OperatorCondition {
-        r#type: bytes("Progressing"),
-        status: bytes(progressing),
+        r#type: copy_to_bytes("Progressing"),
+        status: copy_to_bytes(progressing),
         ..OperatorCondition::default()
     };
     let troubles = operator.troubles.iter().map(|(state, trouble)| {
-        let (kind, value) = state.condition();
+        let (kind, value) = state.condition_type_and_status();
         OperatorCondition {
-            r#type: bytes(kind),
-            status: bytes(value),
+            r#type: copy_to_bytes(kind),
+            status: copy_to_bytes(value),
             reason: bytes_or_empty(trouble.reason.as_ref()),
             message: bytes_or_empty(trouble.message.as_ref()),
         }

@@ -3,21 +3,22 @@
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::objects::wrongly_seems_to_show_taints;
+use super::objects::would_save_unknown_taints_as_known;
 use super::worded_gaps::{WordedGap, WordedRead};
 use super::wrapped_gaps::SavedGap;
 use crate::inventory::extras::Extras;
 use crate::inventory::observed::{Connections, Cut, Listing, Observed, Origin, VersionAnswer};
 use crate::inventory::read_gap::{ReadFault, Sample, UnreadableObject};
 
-/// The name of the saved form that this release writes. A file of an unknown form is refused. If the meaning or the type
-/// of a field changes, or a field is added that a reader must not ignore, the form gets a new name, and every older one
-/// is still read.
+/// The version of the file format that `kubectl skew save` writes. A file with an unknown version is refused. If the
+/// meaning or the type of a field changes, or a field is added that a reader must not ignore, the format gets a new
+/// version, and every older one is still read.
 const FORM: &str = "kubectl-skew/v5";
-/// The earlier saved forms, which are still read. v1 has no `extras`, and its objects lack what risks need. v2 does not
-/// show which containers run, what is wrong with an operator, or which pods have several budgets. v3 has no pods of etcd,
-/// and no operator's condition Available. v4 wraps some gaps, has few taints, and does not show that nodes came from a
-/// table, or when a dump was taken.
+/// The earlier versions of the saved file format, which are still read. v1 has no `extras`, and its objects lack what
+/// the risk checks need. v2 does not show which containers run, what is wrong with a ClusterOperator, or which pods
+/// have several PodDisruptionBudgets. v3 has no pods of etcd, and no ClusterOperator's condition Available. v4 nests
+/// some records of missing data in others, has few taints, and does not show that nodes came from a table, or when a
+/// dump was taken.
 const OLDER_FORMS: [&str; 4] = [
     "kubectl-skew/v1",
     "kubectl-skew/v2",
@@ -25,8 +26,8 @@ const OLDER_FORMS: [&str; 4] = [
     "kubectl-skew/v4",
 ];
 
-/// The `kubectl-skew` member of a saved file: everything except the objects. The type parameters differ from their
-/// defaults only while an old file is read whose gaps are sentences.
+/// The `kubectl-skew` field of a saved file: everything except the objects. The type parameters differ from their
+/// defaults only while an old file is read, which describes missing data in English sentences.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Saved<Read = SavedRead, Gap = SavedGap> {
@@ -37,7 +38,7 @@ pub(crate) struct Saved<Read = SavedRead, Gap = SavedGap> {
     /// taints are known to be complete.
     #[serde(default)]
     shows_taints: bool,
-    /// When the dump was taken that this file was saved from.
+    /// If this file was saved from a dump and not from a live cluster, when that dump was taken.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) captured_at: Option<Timestamp>,
     #[serde(default)]
@@ -72,7 +73,7 @@ struct SavedConnections {
     answered: usize,
 }
 
-/// The saved result of reading one list, without its objects.
+/// The saved outcome of listing one kind, without the objects: not requested, failed, or how many were listed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) enum SavedRead {
@@ -90,30 +91,34 @@ pub(crate) enum SavedRead {
 
 impl Saved {
     /// Everything that was observed except the objects.
-    pub(super) fn of(observed: &Observed, captured_at: Option<Timestamp>) -> Self {
+    pub(super) fn from_observed(observed: &Observed, captured_at: Option<Timestamp>) -> Self {
         Self {
             captured_at,
             form: FORM.to_owned(),
-            shows_taints: !observed.nodes.items().iter().any(wrongly_seems_to_show_taints),
+            shows_taints: !observed
+                .nodes
+                .items()
+                .iter()
+                .any(would_save_unknown_taints_as_known),
             from_files: observed.origin == Origin::Files,
-            server_versions: observed.versions.iter().map(SavedVersion::of).collect(),
+            server_versions: observed.versions.iter().map(SavedVersion::from_answer).collect(),
             told_version: observed.told_version.clone(),
             connections: observed.connections.map(|connections| SavedConnections {
                 tried: connections.tried,
                 answered: connections.answered,
             }),
-            nodes: SavedRead::of(&observed.nodes),
-            pods: SavedRead::of(&observed.pods),
-            leases: SavedRead::of(&observed.leases),
-            operators: SavedRead::of(&observed.operators),
+            nodes: SavedRead::from_listing(&observed.nodes),
+            pods: SavedRead::from_listing(&observed.pods),
+            leases: SavedRead::from_listing(&observed.leases),
+            operators: SavedRead::from_listing(&observed.operators),
             gaps: observed.gaps.iter().cloned().map(SavedGap).collect(),
             extras: observed.extras.clone(),
         }
     }
 
     pub(crate) fn parse(text: &str) -> Result<Self, serde_json::Error> {
-        let saved =
-            serde_json::from_str(text).or_else(|error| Self::parse_with_worded_gaps(text).ok_or(error))?;
+        let saved = serde_json::from_str(text)
+            .or_else(|error| Self::parse_legacy_format_with_sentences(text).ok_or(error))?;
         if saved.form == FORM || OLDER_FORMS.contains(&saved.form.as_str()) {
             Ok(saved)
         } else {
@@ -125,7 +130,7 @@ impl Saved {
         }
     }
 
-    fn parse_with_worded_gaps(text: &str) -> Option<Self> {
+    fn parse_legacy_format_with_sentences(text: &str) -> Option<Self> {
         let worded: Saved<WordedRead, WordedGap> = serde_json::from_str(text).ok()?;
         Some(Self {
             form: worded.form,
@@ -145,13 +150,14 @@ impl Saved {
     }
 
     /// The server versions in the saved file.
-    pub(crate) fn git_versions(&self) -> Vec<String> {
+    pub(crate) fn server_git_versions(&self) -> Vec<String> {
         let answers = self.server_versions.iter();
         answers.map(|answer| answer.git_version.clone()).collect()
     }
 
-    /// Adds the saved versions, read results and gaps to the objects that were read from the snapshot.
-    pub(crate) fn restore(self, observed: &mut Observed) {
+    /// Adds the saved server versions, outcomes of list requests and missing data to the objects that were read from
+    /// the file.
+    pub(crate) fn merge_into_observed(self, observed: &mut Observed) {
         observed.origin = if self.from_files {
             Origin::Files
         } else {
@@ -175,13 +181,13 @@ impl Saved {
             tried: connections.tried,
             answered: connections.answered,
         });
-        self.nodes.restore(&mut observed.nodes);
+        self.nodes.merge_into_listing(&mut observed.nodes);
         if let (false, Listing::Read { items, .. }) = (self.shows_taints, &mut observed.nodes) {
             for node in items {
                 node.shows_taints = false;
             }
         }
-        self.pods.restore(&mut observed.pods);
+        self.pods.merge_into_listing(&mut observed.pods);
         // Before v5, a live cluster without pods counted as one whose pods are no components.
         if let Listing::Read {
             listed: listed @ 0, ..
@@ -191,15 +197,15 @@ impl Saved {
         {
             *listed = 1;
         }
-        self.leases.restore(&mut observed.leases);
-        self.operators.restore(&mut observed.operators);
+        self.leases.merge_into_listing(&mut observed.leases);
+        self.operators.merge_into_listing(&mut observed.operators);
         observed.gaps.extend(self.gaps.into_iter().map(|it| it.0));
         observed.extras = self.extras;
     }
 }
 
 impl SavedVersion {
-    fn of(answer: &VersionAnswer) -> Self {
+    fn from_answer(answer: &VersionAnswer) -> Self {
         Self {
             git_version: answer.git_version.clone(),
             emulation: answer.emulation.clone(),
@@ -217,7 +223,7 @@ impl SavedVersion {
 }
 
 impl SavedRead {
-    fn of<T>(listing: &Listing<T>) -> Self {
+    fn from_listing<T>(listing: &Listing<T>) -> Self {
         match listing {
             Listing::NotAsked => Self::NotAsked,
             Listing::Failed(fault) => Self::Failed(fault.clone()),
@@ -231,7 +237,7 @@ impl SavedRead {
         }
     }
 
-    fn restore<T>(self, listing: &mut Listing<T>) {
+    fn merge_into_listing<T>(self, listing: &mut Listing<T>) {
         *listing = match (self, std::mem::take(listing)) {
             (Self::NotAsked, read) => read,
             (Self::Failed(fault), Listing::NotAsked) => Listing::Failed(fault),

@@ -15,7 +15,7 @@ use crate::inventory::read_gap::{
     trimmed_excerpt_if_not_empty,
 };
 
-/// The result of reading one list, in an old saved file whose gaps are sentences.
+/// The outcome of listing one kind, in an old saved file that describes missing data in English sentences.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) enum WordedRead {
@@ -44,21 +44,22 @@ impl From<WordedRead> for SavedRead {
     fn from(read: WordedRead) -> Self {
         match read {
             WordedRead::NotAsked => Self::NotAsked,
-            WordedRead::Failed(gap) => Self::Failed(gap.to_fault()),
+            WordedRead::Failed(gap) => Self::Failed(gap.to_read_fault()),
             WordedRead::Read { listed, cut, broken } => Self::Read {
                 listed,
-                cut: cut.as_ref().map(WordedGap::to_cut),
+                cut: cut.as_ref().map(WordedGap::to_incomplete_list_cause),
                 broken: broken.iter().map(WordedGap::to_unreadable_object).collect(),
             },
         }
     }
 }
 
-/// Converts a gap that belongs to no list. A required gap stays required, whatever its sentence says.
+/// Converts an old file's record of missing data that is not part of a list's outcome. If the data was required for a
+/// verdict it stays required, whatever the sentence says.
 impl From<WordedGap> for ReadGap {
     fn from(gap: WordedGap) -> Self {
         if gap.required {
-            return gap.to_dump_file_gap();
+            return gap.parse_as_truncation_or_version_conflict();
         }
         let is_proxy = gap.component.as_deref() == Some("kube-proxy");
         let resource = if is_proxy {
@@ -83,20 +84,20 @@ impl From<WordedGap> for ReadGap {
             resource,
             namespace,
             read: read.unwrap_or(0),
-            fault: gap.to_fault(),
+            fault: gap.to_read_fault(),
         }
     }
 }
 
 impl WordedGap {
-    /// A gap about the files of a dump: several server versions, or a file that may have been cut.
-    fn to_dump_file_gap(&self) -> ReadGap {
+    /// Parses the sentence as a problem with the files of a dump: several server versions, or a possibly truncated file.
+    fn parse_as_truncation_or_version_conflict(&self) -> ReadGap {
         if let Some([listed]) = capture_groups(r"more than one \S+ version: (.*); of two", &self.reason) {
             let answer = |text: &str| {
                 let version = text.split(" (").next().filter(|it| !it.starts_with("a snapshot"));
                 (
                     version.and_then(trimmed_excerpt_if_not_empty),
-                    file_place_after(r"\(", text),
+                    parse_file_line_column_after(r"\(", text),
                 )
             };
             return ReadGap::SeveralServerVersions {
@@ -110,22 +111,22 @@ impl WordedGap {
                 capture_groups(r"^the last object of (.*) says .* at line (\d+)", &self.reason),
             ),
         };
-        let at = at.and_then(|[file, line]| file_place([file, line, "1"]));
+        let at = at.and_then(|[file, line]| parse_file_line_column([file, line, "1"]));
         ReadGap::FileMayBeCut { at, sign }
     }
 
-    fn to_cut(&self) -> Cut {
+    fn to_incomplete_list_cause(&self) -> Cut {
         if self.reason.contains("metadata.continue") {
-            Cut::OnePage(file_place_after(" at ", &self.reason))
+            Cut::OnePage(parse_file_line_column_after(" at ", &self.reason))
         } else {
-            Cut::Fault(self.to_fault())
+            Cut::Fault(self.to_read_fault())
         }
     }
 
-    /// The cause of a failed read, which follows the first colon.
-    fn to_fault(&self) -> ReadFault {
+    /// Parses the cause of a failed request, which follows the first colon of the sentence.
+    fn to_read_fault(&self) -> ReadFault {
         let cause = self.reason.split_once(": ").map_or(&*self.reason, |it| it.1);
-        parse_fault(cause).unwrap_or_else(|| ReadFault::NoConnection {
+        parse_fault_sentence(cause).unwrap_or_else(|| ReadFault::NoConnection {
             detail: trimmed_excerpt_if_not_empty(cause.trim_start_matches("there is no connection: ")),
         })
     }
@@ -166,14 +167,14 @@ impl WordedGap {
             namespace,
             name,
             malformed,
-            at: file_place_after(r".*\(", &self.reason),
+            at: parse_file_line_column_after(r".*\(", &self.reason),
         }
     }
 }
 
-/// Parses the sentence that gives the cause of a failed read. No pattern relies on the word "server": redaction replaced
-/// it where a node had that name.
-fn parse_fault(cause: &str) -> Option<ReadFault> {
+/// Parses an old saved file's sentence about why a request failed. No pattern relies on the word "server", because
+/// redaction replaced it where a node had that name.
+fn parse_fault_sentence(cause: &str) -> Option<ReadFault> {
     Some(
         if let Some([code, to]) = capture_groups(r"^the \S+ answered (\d+) and leads to (\S+),", cause) {
             ReadFault::OtherServer {
@@ -225,15 +226,15 @@ fn parse_duration(text: &str) -> Option<Duration> {
     }
 }
 
-/// The `FILE:LINE:COLUMN` that follows the pattern `prefix_pattern`.
-fn file_place_after(prefix_pattern: &str, text: &str) -> Option<FilePlace> {
-    file_place(capture_groups(
-        &format!(r"{prefix_pattern}(.+?):(\d+):(\d+)"),
+/// Parses the `FILE:LINE:COLUMN` that follows a match of the regular expression `prefix_regex` in `text`.
+fn parse_file_line_column_after(prefix_regex: &str, text: &str) -> Option<FilePlace> {
+    parse_file_line_column(capture_groups(
+        &format!(r"{prefix_regex}(.+?):(\d+):(\d+)"),
         text,
     )?)
 }
 
-fn file_place([file, line, column]: [&str; 3]) -> Option<FilePlace> {
+fn parse_file_line_column([file, line, column]: [&str; 3]) -> Option<FilePlace> {
     Some(FilePlace {
         file: trimmed_excerpt_if_not_empty(file)?,
         line: line.parse().ok()?,
@@ -319,7 +320,7 @@ mod tests {
             ),
         ] {
             let reason = format!("the nodes were not read, so kubelet skew was not assessed: {cause}");
-            assert_eq!(gap(&reason, true).to_fault(), fault, "{cause}");
+            assert_eq!(gap(&reason, true).to_read_fault(), fault, "{cause}");
         }
     }
 
@@ -329,7 +330,7 @@ mod tests {
         assert_eq!(
             ReadGap::from(gap(short, true)),
             ReadGap::FileMayBeCut {
-                at: file_place(["a b.yaml", "9", "1"]),
+                at: parse_file_line_column(["a b.yaml", "9", "1"]),
                 sign: CutClue::LastObjectShort
             }
         );

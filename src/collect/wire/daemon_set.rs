@@ -6,56 +6,61 @@ use prost::Message;
 use serde::Deserialize;
 
 use super::objects::PodSpec;
-use super::read::{Encoded, Members, lossy_string, to_observed_container};
+use super::read::{Encoded, EncodedObject, lossy_string, to_observed_container};
 use super::values::{Entry, list, map, or_default, text, texts};
 use crate::inventory::component::is_component_namespace;
-use crate::inventory::component_pod::add_on_of;
+use crate::inventory::component_pod::proxy_or_cloud_manager_run_by;
 use crate::inventory::daemon_set::{DaemonSet, Rollout};
-use crate::inventory::labels::Wanted;
+use crate::inventory::labels::WantedMetadataKeys;
 use crate::inventory::observed::ObservedContainer;
 use crate::inventory::read_gap::UnreadableObject;
 
 /// A DaemonSet, and how to find its pods.
-pub(crate) struct SeenDaemonSet {
+pub(crate) struct DaemonSetWithSelector {
     pub(crate) daemon_set: DaemonSet,
     /// The DaemonSet's label selector, in the form of a request's `labelSelector`.
     pub(crate) selector: String,
 }
 
-impl<E: Encoded> Members<E> {
-    /// Reads a DaemonSet; `None` if it runs no component, or is in a namespace whose pods are read anyway.
-    pub(crate) fn daemon_set(self) -> Result<Option<SeenDaemonSet>, Box<UnreadableObject>> {
-        if !self.mentions_add_on() {
+impl<E: Encoded> EncodedObject<E> {
+    /// Decodes a DaemonSet. `None` if it runs neither kube-proxy nor a cloud-controller-manager, or is in a namespace
+    /// whose pods are all listed anyway, such as `kube-system`.
+    pub(crate) fn decode_daemon_set_if_component(
+        self,
+    ) -> Result<Option<DaemonSetWithSelector>, Box<UnreadableObject>> {
+        if !self.mentions_kube_proxy_or_cloud_manager() {
             return Ok(None);
         }
         let mut object = self.clone().decode_metadata()?;
-        let meta = object.meta(&Wanted::default())?;
+        let meta = object.to_observed_meta(&WantedMetadataKeys::default())?;
         let Some(namespace) = meta
             .namespace
             .filter(|it| !is_component_namespace(Some(it), None))
         else {
             return Ok(None);
         };
-        let Spec { selector, template } = object.spec()?;
+        let Spec { selector, template } = object.take_and_decode_spec()?;
         let containers = template.spec.containers.iter().map(to_observed_container);
-        let containers = containers.filter(|it| add_on_of(it).is_some());
+        let containers = containers.filter(|it| proxy_or_cloud_manager_run_by(it).is_some());
         let containers: Vec<_> = containers
             .map(|it| ObservedContainer {
-                arguments: it.kept_arguments(),
+                arguments: it.arguments_safe_to_keep(),
                 ..it
             })
             .collect();
         if containers.is_empty() {
             return Ok(None);
         }
-        let Generation { generation } = object.decode("metadata", self.metadata)?;
+        let Generation { generation } = object.decode_field("metadata", self.metadata)?;
         let daemon_set = DaemonSet {
             namespace,
             name: meta.name,
             containers,
-            rollout: object.status::<Status>()?.rollout(generation),
+            rollout: object
+                .take_and_decode_status::<Status>()?
+                .rollout_state(generation),
         };
-        Ok(Some(SeenDaemonSet {
+        Ok(Some(DaemonSetWithSelector {
             daemon_set,
             selector: selector.to_query_string(),
         }))
@@ -163,7 +168,7 @@ struct Status {
 impl Status {
     /// How far the DaemonSet's current template is rolled out. A status of an earlier generation counts the pods of an
     /// earlier template as updated. A misscheduled pod is in no other count, so it may have any template.
-    const fn rollout(self, generation: i64) -> Rollout {
+    const fn rollout_state(self, generation: i64) -> Rollout {
         let desired = self.desired_number_scheduled;
         if self.number_misscheduled > 0 || self.current_number_scheduled != desired {
             Rollout::Unfinished
@@ -184,7 +189,7 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::collect::wire::json::members;
+    use crate::collect::wire::json::split_object;
 
     fn object() -> Value {
         let container =
@@ -197,10 +202,13 @@ mod tests {
         })
     }
 
-    fn read_with(pointer: &str, value: Value) -> Result<Option<SeenDaemonSet>, Box<UnreadableObject>> {
+    fn read_with(
+        pointer: &str,
+        value: Value,
+    ) -> Result<Option<DaemonSetWithSelector>, Box<UnreadableObject>> {
         let mut object = object();
         *object.pointer_mut(pointer).unwrap() = value;
-        members(&object.to_string())?.daemon_set()
+        split_object(&object.to_string())?.decode_daemon_set_if_component()
     }
 
     #[test]

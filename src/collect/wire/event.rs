@@ -11,7 +11,7 @@ use super::{json, proto};
 /// The largest event, in bytes. No object in etcd is nearly this large, so a longer event shows a broken stream.
 const LARGEST: usize = 8 << 20;
 
-/// An event of a watch.
+/// An event from a watch request to the Kubernetes API: what changed, and at which resource version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     pub change: Change,
@@ -24,11 +24,11 @@ pub enum Change {
     /// The object with this name was added or modified.
     Written(String, Object),
     Deleted(String),
-    /// Nothing changed up to the event's version.
+    /// A bookmark: nothing changed up to the event's resource version.
     Bookmark,
 }
 
-/// An object that is not decoded yet.
+/// The object of a watch event, still encoded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Object {
     Protobuf(Bytes),
@@ -40,7 +40,7 @@ pub enum Object {
 pub enum EventError {
     /// The server ended the watch with this message, usually because etcd was compacted past its resource version.
     Ended(Option<String>),
-    /// The body is not a watch.
+    /// The response body is not a valid stream of watch events.
     Invalid,
 }
 
@@ -66,7 +66,7 @@ impl EventReader {
         self.buffer.extend_from_slice(chunk);
     }
 
-    /// Whether no part of an event is left, so that the body may end here.
+    /// Whether no incomplete event is buffered, so that the response body may end here.
     pub fn is_empty(&self) -> bool {
         self.buffer.is_empty()
     }
@@ -74,9 +74,9 @@ impl EventReader {
     /// The next event, or `None` if more bytes are needed.
     pub fn event(&mut self) -> Result<Option<Event>, EventError> {
         let decoded = if self.is_protobuf {
-            self.take_protobuf_frame().map(from_protobuf)
+            self.take_protobuf_frame().map(decode_protobuf_event)
         } else {
-            self.take_json_line().map(|line| from_json(&line))
+            self.take_json_line().map(|line| decode_json_event(&line))
         };
         if decoded.is_none() && self.buffer.len() > LARGEST {
             return Err(EventError::Invalid);
@@ -101,7 +101,7 @@ impl EventReader {
     }
 }
 
-fn from_protobuf(frame: Bytes) -> Result<Event, EventError> {
+fn decode_protobuf_event(frame: Bytes) -> Result<Event, EventError> {
     #[derive(Message)]
     struct WatchEvent {
         #[prost(string, tag = "1")]
@@ -120,12 +120,16 @@ fn from_protobuf(frame: Bytes) -> Result<Event, EventError> {
             proto::refusal(&object.raw).and_then(|(_, message)| message),
         ));
     }
-    let object = proto::object_without_envelope(&object.raw).ok_or(EventError::Invalid)?;
-    let members = proto::members(object.clone()).map_err(|_| EventError::Invalid)?;
-    event_from_parts(&r#type, members.name_and_version(), Object::Protobuf(object))
+    let object = proto::strip_protobuf_envelope(&object.raw).ok_or(EventError::Invalid)?;
+    let members = proto::split_object(object.clone()).map_err(|_| EventError::Invalid)?;
+    build_watch_event(
+        &r#type,
+        members.name_and_resource_version(),
+        Object::Protobuf(object),
+    )
 }
 
-fn from_json(line: &[u8]) -> Result<Event, EventError> {
+fn decode_json_event(line: &[u8]) -> Result<Event, EventError> {
     #[derive(Deserialize)]
     struct WatchEvent<'a> {
         r#type: &'a str,
@@ -138,20 +142,20 @@ fn from_json(line: &[u8]) -> Result<Event, EventError> {
             json::refusal(object.as_bytes()).and_then(|status| status.message),
         ));
     }
-    let members = json::members(object).map_err(|_| EventError::Invalid)?;
-    event_from_parts(
+    let members = json::split_object(object).map_err(|_| EventError::Invalid)?;
+    build_watch_event(
         r#type,
-        members.name_and_version(),
+        members.name_and_resource_version(),
         Object::Json(object.to_owned()),
     )
 }
 
-fn event_from_parts(
+fn build_watch_event(
     r#type: &str,
-    metadata: Option<(String, String)>,
+    name_and_resource_version: Option<(String, String)>,
     object: Object,
 ) -> Result<Event, EventError> {
-    let (name, version) = metadata.ok_or(EventError::Invalid)?;
+    let (name, version) = name_and_resource_version.ok_or(EventError::Invalid)?;
     let change = match r#type {
         "BOOKMARK" => Change::Bookmark,
         "ADDED" | "MODIFIED" if !name.is_empty() => Change::Written(name, object),

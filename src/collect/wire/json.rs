@@ -8,16 +8,16 @@ use serde::de::{DeserializeOwned, Deserializer, SeqAccess, Visitor};
 use serde_json::value::RawValue;
 
 use super::objects::{ListMeta, Status, VersionInfo};
-use super::parts::Parts;
-use super::read::{Encoded, Members, SeenPod, non_empty_string, undecodable_object_error};
+use super::parts::TopLevelJsonFields;
+use super::read::{DecodedPod, Encoded, EncodedObject, non_empty_string, undecodable_object_error};
 use super::values::or_default;
 use crate::collect::json_error::describe_json_error;
-use crate::inventory::labels::Wanted;
+use crate::inventory::labels::WantedMetadataKeys;
 use crate::inventory::observed::{ObservedLease, ObservedNode, ObservedOperator, VersionAnswer};
 use crate::inventory::read_gap::UnreadableObject;
 
-/// The largest member that is decoded. etcd stores some 1.5 MiB of an object, and a list's element of three characters
-/// becomes a struct of a hundred bytes.
+/// The largest `metadata`, `spec` or `status` that is decoded, in bytes. etcd stores about 1.5 MiB of an object. The
+/// limit protects memory, because a list element of three characters decodes to a struct of a hundred bytes.
 const MAX_MEMBER: usize = 2 << 20;
 
 impl Encoded for &str {
@@ -37,28 +37,32 @@ impl Encoded for &str {
 }
 
 /// Decodes a Node from JSON.
-pub fn node(text: &str, wanted: &Wanted) -> Result<ObservedNode, Box<UnreadableObject>> {
-    members(text)?.node(wanted).map(|seen| seen.node)
+pub fn node(text: &str, wanted: &WantedMetadataKeys) -> Result<ObservedNode, Box<UnreadableObject>> {
+    split_object(text)?.decode_node(wanted).map(|seen| seen.node)
 }
 
-/// Decodes a Pod from JSON; `hosted` is the namespace of `-n`.
-pub fn pod(text: &str, wanted: &Wanted, hosted: Option<&str>) -> Result<SeenPod, Box<UnreadableObject>> {
-    members(text)?.pod(wanted, hosted)
+/// Decodes a Pod from JSON. `hosted` is the namespace of a hosted control plane, from `-n`.
+pub fn pod(
+    text: &str,
+    wanted: &WantedMetadataKeys,
+    hosted: Option<&str>,
+) -> Result<DecodedPod, Box<UnreadableObject>> {
+    split_object(text)?.decode_pod(wanted, hosted)
 }
 
 /// Decodes a Lease from JSON; `None` unless it is the identity Lease of an apiserver.
 pub fn lease(text: &str) -> Result<Option<ObservedLease>, Box<UnreadableObject>> {
-    members(text)?.lease().map(|seen| seen.identity)
+    split_object(text)?.decode_lease().map(|seen| seen.identity)
 }
 
 /// Decodes a `ClusterOperator` from JSON.
 pub fn operator(text: &str) -> Result<ObservedOperator, Box<UnreadableObject>> {
-    members(text)?.operator()
+    split_object(text)?.decode_cluster_operator()
 }
 
-pub(crate) fn members(text: &str) -> Result<Members<&str>, Box<UnreadableObject>> {
-    Parts::of(text)
-        .map(|parts| parts.members())
+pub(crate) fn split_object(text: &str) -> Result<EncodedObject<&str>, Box<UnreadableObject>> {
+    TopLevelJsonFields::parse(text)
+        .map(|parts| parts.encoded_object())
         .map_err(|error| undecodable_object_error(&describe_json_error(&error)))
 }
 
@@ -89,7 +93,7 @@ pub fn version(answer: &str) -> Result<Option<VersionAnswer>, serde_json::Error>
 
 /// The fields of a list besides its items.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ListHead {
+pub struct ListKindAndMetadata {
     pub kind: Option<String>,
     pub api_version: Option<String>,
     /// `metadata.continue`: the token of the next page.
@@ -111,16 +115,16 @@ struct ListPage<'a> {
     items: Option<&'a RawValue>,
 }
 
-impl ListHead {
-    /// Decodes a list without its items.
-    pub(crate) fn of(list: &str) -> Result<Self, serde_json::Error> {
-        serde_json::from_str(list).map(ListPage::into_head)
+impl ListKindAndMetadata {
+    /// Decodes the `kind`, `apiVersion` and `metadata` of a Kubernetes list, but not its items.
+    pub(crate) fn from_json(list_json: &str) -> Result<Self, serde_json::Error> {
+        serde_json::from_str(list_json).map(ListPage::into_kind_and_metadata)
     }
 }
 
 impl ListPage<'_> {
-    fn into_head(self) -> ListHead {
-        ListHead {
+    fn into_kind_and_metadata(self) -> ListKindAndMetadata {
+        ListKindAndMetadata {
             kind: self.kind,
             api_version: self.api_version,
             next: non_empty_string(&self.metadata.r#continue),
@@ -130,12 +134,12 @@ impl ListPage<'_> {
 }
 
 /// Reads a page of a list: every item's text goes to `each`, null ones are skipped.
-pub fn list(bytes: &[u8], each: impl FnMut(&str)) -> Result<ListHead, serde_json::Error> {
+pub fn list(bytes: &[u8], each: impl FnMut(&str)) -> Result<ListKindAndMetadata, serde_json::Error> {
     let page: ListPage<'_> = serde_json::from_slice(bytes)?;
     if let Some(items) = page.items {
         serde_json::Deserializer::from_str(items.get()).deserialize_seq(Items(each))?;
     }
-    Ok(page.into_head())
+    Ok(page.into_kind_and_metadata())
 }
 
 struct Items<F>(F);
@@ -157,7 +161,7 @@ impl<'de, F: FnMut(&str)> Visitor<'de> for Items<F> {
     }
 }
 
-/// An error of the API.
+/// The `Status` with which an API server answers a failed request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Refusal {
     pub message: Option<String>,
@@ -186,8 +190,8 @@ mod tests {
     use std::assert_matches;
 
     use super::*;
-    use crate::collect::wire::SeenPod;
-    use crate::inventory::labels::Wanted;
+    use crate::collect::wire::DecodedPod;
+    use crate::inventory::labels::WantedMetadataKeys;
     use crate::inventory::observed::{Owner, VersionAnswer};
     use crate::inventory::read_gap::Malformed;
 
@@ -217,8 +221,8 @@ mod tests {
     }
 }"#;
 
-    fn wanted() -> Wanted {
-        Wanted::new(["team".to_owned()])
+    fn wanted() -> WantedMetadataKeys {
+        WantedMetadataKeys::new(["team".to_owned()])
     }
 
     fn pair(key: &str, value: &str) -> (String, String) {
@@ -227,7 +231,11 @@ mod tests {
 
     #[test]
     fn a_node_keeps_what_is_read_of_it() {
-        let seen = Parts::of(NODE).unwrap().members().node(&wanted()).unwrap();
+        let seen = TopLevelJsonFields::parse(NODE)
+            .unwrap()
+            .encoded_object()
+            .decode_node(&wanted())
+            .unwrap();
         assert_eq!(seen.heartbeat, Some("2026-03-01T10:00:05Z".parse().unwrap()));
         let node = seen.node;
         assert_eq!(node.meta.name, "web-1");
@@ -299,7 +307,7 @@ mod tests {
         let error = node(r#"{"metadata":{}}"#, &wanted()).unwrap_err();
         assert_eq!(error.malformed, Malformed::Nameless);
         let elsewhere = r#"{"metadata":{"name":"p","namespace":"shop"},"spec":{"containers":7}}"#;
-        assert_eq!(pod(elsewhere, &wanted(), None), Ok(SeenPod::Elsewhere));
+        assert_eq!(pod(elsewhere, &wanted(), None), Ok(DecodedPod::Elsewhere));
     }
 
     #[test]
@@ -336,17 +344,17 @@ mod tests {
             let text = format!(
                 r#"{{"metadata":{{"name":"p","namespace":"{namespace}"}},"spec":{{"containers":[{{"image":"{image}"}}]}}}}"#
             );
-            let parts = Parts::of(&text).unwrap();
-            parts.members().pod(&wanted(), None).unwrap()
+            let parts = TopLevelJsonFields::parse(&text).unwrap();
+            parts.encoded_object().decode_pod(&wanted(), None).unwrap()
         };
         assert_eq!(
             of("shop", "registry.k8s.io/kube-proxy:v1.36.2"),
-            SeenPod::Elsewhere
+            DecodedPod::Elsewhere
         );
-        assert_matches!(of("kube-system", "coredns:v1.12"), SeenPod::PassedOver { .. });
+        assert_matches!(of("kube-system", "coredns:v1.12"), DecodedPod::PassedOver { .. });
         assert_matches!(
             of("kube-system", "registry.k8s.io/kube-proxy:v1.36.2"),
-            SeenPod::Kept(_)
+            DecodedPod::Kept(_)
         );
     }
 
@@ -389,7 +397,11 @@ mod tests {
         );
         let node = r#"{"metadata":{"name":"web-1","namespace":"kube-node-lease"},
         "spec":{"renewTime":"2026-03-01T10:00:07.000000Z"}}"#;
-        let seen = Parts::of(node).unwrap().members().lease().unwrap();
+        let seen = TopLevelJsonFields::parse(node)
+            .unwrap()
+            .encoded_object()
+            .decode_lease()
+            .unwrap();
         assert_eq!(seen.identity, None);
         assert_eq!(seen.renewed, Some("2026-03-01T10:00:07Z".parse().unwrap()));
     }
@@ -441,7 +453,7 @@ mod tests {
         assert_eq!(names, ["a", "b"]);
         assert_eq!(
             head,
-            ListHead {
+            ListKindAndMetadata {
                 resource_version: Some("9".to_owned()),
                 kind: Some("NodeList".to_owned()),
                 api_version: Some("v1".to_owned()),
@@ -471,7 +483,7 @@ mod tests {
             r#"{"status":{"nodeInfo":{}},"status":{}}"#,
             r#"{"metadata":{},"\u006detadata":{}}"#,
         ] {
-            assert!(Parts::of(text).is_err(), "{text}");
+            assert!(TopLevelJsonFields::parse(text).is_err(), "{text}");
         }
     }
 

@@ -24,7 +24,7 @@ mod read;
 pub mod table;
 pub(crate) mod values;
 
-pub use read::SeenPod;
+pub use read::DecodedPod;
 #[cfg(feature = "live")]
 pub(crate) use read::undecodable_object_error;
-pub(crate) use read::{SeenLease, SeenNode};
+pub(crate) use read::{DecodedLease, NodeWithHeartbeat};

@@ -59,7 +59,7 @@ pub(crate) struct OwnerReference {
     pub(crate) controller: bool,
 }
 
-/// An object of which only the existence matters.
+/// A field whose content is ignored because only its presence matters, such as a container's `state.running`.
 #[derive(Clone, Copy, PartialEq, Message, Deserialize, Serialize)]
 pub(crate) struct Presence {}
 
@@ -248,7 +248,7 @@ pub(crate) struct PodStatus {
     pub(crate) container_statuses: Vec<ContainerStatus>,
 }
 
-/// The part of a pod's status that is read if the pod runs no component.
+/// Only the `phase` of a pod's status. No more is decoded for a pod that runs no Kubernetes component.
 #[derive(Clone, PartialEq, Message, Deserialize)]
 #[serde(default)]
 pub(crate) struct PodPhase {
@@ -326,7 +326,7 @@ pub(crate) struct LeaseSpec {
     pub(crate) renew_time: Option<Time>,
 }
 
-/// The status of a `ClusterOperator`. Custom resources have no protobuf, so these numbers are arbitrary.
+/// The status of a `ClusterOperator`. Custom resources are never sent as protobuf, so the field tags are arbitrary.
 #[derive(Clone, PartialEq, Message, Deserialize, Serialize)]
 #[serde(default)]
 pub(crate) struct OperatorStatus {
@@ -368,7 +368,7 @@ pub(crate) struct OperandVersion {
     pub(crate) version: Bytes,
 }
 
-/// The status of a `ControlNode` of k0s, which is a custom resource too.
+/// The status of a k0s `ControlNode`. Custom resources are never sent as protobuf, so the field tag is arbitrary.
 #[derive(Clone, PartialEq, Message, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct ControlNodeStatus {

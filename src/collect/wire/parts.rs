@@ -8,12 +8,12 @@ use serde_json::Error;
 use serde_json::value::RawValue;
 
 use super::json::deserialize_non_empty_string;
-use super::read::Members;
+use super::read::EncodedObject;
 
-/// The top-level members of a JSON object that show its kind or are read, mostly still as text. A member that is `null`
-/// counts as absent, except those that show an answer with versions.
+/// The top-level fields of a JSON object that show its kind or are decoded later, mostly still as text. A field that is
+/// `null` counts as absent, except `clientVersion`, `gitVersion` and `major`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Parts<'a> {
+pub(crate) struct TopLevelJsonFields<'a> {
     /// `kind`; an empty one counts as none.
     pub kind: Option<String>,
     /// `apiVersion`; an empty one counts as none.
@@ -21,11 +21,11 @@ pub(crate) struct Parts<'a> {
     metadata: Option<&'a str>,
     spec: Option<&'a str>,
     status: Option<&'a str>,
-    /// `serverVersion`, of `kubectl version`.
+    /// The JSON text of the field `serverVersion`, which `kubectl version` prints.
     pub server_version: Option<&'a str>,
-    /// `info`, of the `cluster_version.json` of support bundles.
+    /// The JSON text of the field `info`, in which the `cluster_version.json` of a support bundle has the server's version.
     info: Option<&'a str>,
-    /// `message`, of an API server's refusal.
+    /// The JSON text of the field `message`, which the `Status` of a failed API request has.
     message: Option<&'a str>,
     pub has_client_version: bool,
     /// Whether the object is an answer of `/version`.
@@ -33,7 +33,7 @@ pub(crate) struct Parts<'a> {
     has_verbs: bool,
 }
 
-impl<'a> Parts<'a> {
+impl<'a> TopLevelJsonFields<'a> {
     /// The keys of the top-level members that are examined.
     pub(crate) const KEYS: [&'static str; 13] = [
         "kind",
@@ -52,18 +52,19 @@ impl<'a> Parts<'a> {
     ];
 
     /// Splits the text of a JSON object into its members.
-    pub(crate) fn of(text: &'a str) -> Result<Self, Error> {
+    pub(crate) fn parse(text: &'a str) -> Result<Self, Error> {
         let members = parse_members_in_order::<&RawValue>(text)?;
-        Self::of_members(members.iter().map(|(key, value)| (key.as_str(), value.get())))
+        Self::from_keys_and_values(members.iter().map(|(key, value)| (key.as_str(), value.get())))
             .map_err(|(_, error)| error)
     }
 
-    /// Builds the parts from members that the caller has already found. Finding them takes most of the time of a large
-    /// dump, and twice as long with [`RawValue`]. An error comes with the value that it is about.
-    pub(crate) fn of_members<'k>(
+    /// Builds the fields from the keys and raw JSON values of an object that the caller has already split. Splitting
+    /// takes most of the time of reading a large dump, and twice as long with [`RawValue`]. An error comes with the JSON
+    /// value that caused it.
+    pub(crate) fn from_keys_and_values<'k>(
         members: impl Iterator<Item = (&'k str, &'a str)>,
     ) -> Result<Self, (&'a str, Error)> {
-        let mut found = [None; Parts::KEYS.len()];
+        let mut found = [None; TopLevelJsonFields::KEYS.len()];
         for (key, value) in members {
             if let Some(place) = Self::KEYS.iter().position(|known| *known == key)
                 && found[place].replace(value).is_some()
@@ -105,9 +106,10 @@ impl<'a> Parts<'a> {
         })
     }
 
-    /// The member `info`, if it is an answer of `/version`.
-    pub(crate) fn info_version(&self) -> Option<&'a str> {
-        self.info.filter(|_| has_key(self.info, "gitVersion"))
+    /// The JSON text of the field `info`, if it is a response of `/version`, as in a support bundle's
+    /// `cluster_version.json`.
+    pub(crate) fn version_json_in_info_field(&self) -> Option<&'a str> {
+        self.info.filter(|_| json_object_has_key(self.info, "gitVersion"))
     }
 
     /// The member `message`, if it is a string.
@@ -116,23 +118,23 @@ impl<'a> Parts<'a> {
     }
 
     /// Whether the object is a `Status` that reports no error.
-    pub(crate) fn is_success(&self) -> bool {
+    pub(crate) fn has_status_success(&self) -> bool {
         self.status == Some("\"Success\"")
     }
 
     /// Whether the object has `status.nodeInfo`, as a Node has.
     pub(crate) fn looks_like_node(&self) -> bool {
-        has_key(self.status, "nodeInfo")
+        json_object_has_key(self.status, "nodeInfo")
     }
 
     /// Whether the object has `spec.containers`, as a Pod has.
     pub(crate) fn looks_like_pod(&self) -> bool {
-        has_key(self.spec, "containers")
+        json_object_has_key(self.spec, "containers")
     }
 
-    /// Whether the object is an entry of a list of API resources, whose `kind` is that of the objects which it
-    /// describes.
-    pub(crate) const fn is_api_resource(&self) -> bool {
+    /// Whether the object is an entry of API discovery (`APIResource`). Its `kind` names the objects that it describes,
+    /// and not itself.
+    pub(crate) const fn is_api_discovery_entry(&self) -> bool {
         self.has_verbs && self.metadata.is_none() && self.spec.is_none() && self.status.is_none()
     }
 
@@ -140,19 +142,22 @@ impl<'a> Parts<'a> {
         self.metadata.is_some()
     }
 
-    /// The pieces of the object's `text` before, between and after `metadata`, `spec` and `status`.
-    pub(crate) fn text_outside_members<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
-        pieces_around([self.metadata, self.spec, self.status], text)
+    /// The pieces of the object's JSON before, between and after `metadata`, `spec` and `status`.
+    pub(crate) fn text_outside_metadata_spec_and_status<'t>(
+        &self,
+        object_json: &'t str,
+    ) -> impl Iterator<Item = &'t str> {
+        text_around_substrings([self.metadata, self.spec, self.status], object_json)
     }
 
-    /// The pieces of the object's `text` before and after `metadata`.
-    pub(crate) fn text_outside_metadata<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
-        pieces_around([self.metadata], text)
+    /// The pieces of the object's JSON before and after `metadata`.
+    pub(crate) fn text_outside_metadata<'t>(&self, object_json: &'t str) -> impl Iterator<Item = &'t str> {
+        text_around_substrings([self.metadata], object_json)
     }
 
     /// The object's `metadata`, `spec` and `status`, to be decoded once its kind is known.
-    pub(crate) fn members(&self) -> Members<&'a str> {
-        Members {
+    pub(crate) fn encoded_object(&self) -> EncodedObject<&'a str> {
+        EncodedObject {
             metadata: self.metadata,
             spec: self.spec,
             status: self.status,
@@ -160,25 +165,25 @@ impl<'a> Parts<'a> {
     }
 }
 
-/// The pieces of `text` before, between and after `members`, which are substrings of it.
-fn pieces_around<'t, const N: usize>(
-    members: [Option<&str>; N],
+/// The pieces of `text` before, between and after `substrings`, which must be slices of it.
+fn text_around_substrings<'t, const N: usize>(
+    substrings: [Option<&str>; N],
     text: &'t str,
 ) -> impl Iterator<Item = &'t str> {
-    let mut spans = members.map(|member| text.substr_range(member?).map(|span| (span.start, span.end)));
+    let mut spans = substrings.map(|member| text.substr_range(member?).map(|span| (span.start, span.end)));
     spans.sort_unstable();
     let mut from = 0;
     let spans = spans.into_iter().flatten().chain([(text.len(), text.len())]);
     spans.filter_map(move |(start, end)| text.get(std::mem::replace(&mut from, end)..start))
 }
 
-/// Whether a member is an object with this key.
-fn has_key(member: Option<&str>, key: &str) -> bool {
-    let members = member.and_then(|text| parse_members_in_order::<IgnoredAny>(text).ok());
+/// Whether the JSON text is an object with this key.
+fn json_object_has_key(object_json: Option<&str>, key: &str) -> bool {
+    let members = object_json.and_then(|text| parse_members_in_order::<IgnoredAny>(text).ok());
     members.is_some_and(|members| members.iter().any(|(own, _)| own == key))
 }
 
-/// The members of an object in their order, also a key that is there twice.
+/// Parses a JSON object into its keys and values in their order, keeping duplicate keys.
 fn parse_members_in_order<'a, V: Deserialize<'a>>(text: &'a str) -> Result<Vec<(String, V)>, Error> {
     struct Entries<V>(PhantomData<V>);
 

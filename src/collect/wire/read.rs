@@ -16,33 +16,34 @@ use super::values::{Entry, Time};
 use crate::inventory::command::mentions_component;
 use crate::inventory::component::{Component, is_component_namespace};
 use crate::inventory::component_pod::{
-    add_on_of, is_etcd, may_be_component, runs_other_program_from_add_on_image,
+    is_etcd_member_pod, may_be_component_pod, proxy_or_cloud_manager_run_by,
+    runs_other_program_in_component_image,
 };
 use crate::inventory::extras::Controller;
-use crate::inventory::health::{NotRunning, OperatorState, Trouble};
-use crate::inventory::image::{Reference, may_name_component, names_component};
+use crate::inventory::health::{NotRunningStatus, OperatorConditionText, OperatorState};
+use crate::inventory::image::{ImageReference, may_contain_component_image_name, names_component};
 use crate::inventory::k0s::{K0sObject, LEASE_NAMESPACE, LEASE_PREFIX};
-use crate::inventory::labels::{HOSTNAME, Wanted};
+use crate::inventory::labels::{HOSTNAME, WantedMetadataKeys};
 use crate::inventory::observed::{
     self, Meta, ObservedContainer, ObservedLease, ObservedNode, ObservedOperator, ObservedPod, Owner,
 };
-use crate::inventory::os_image::{OsImage, Release};
-use crate::inventory::platform::platform_prefix_of;
+use crate::inventory::os_image::{OsImage, OsOrKernelVersion};
+use crate::inventory::platform::os_image_prefix_identifying_platform;
 use crate::inventory::read_gap::{Malformed, UnreadableObject, trimmed_excerpt_if_not_empty};
 use crate::inventory::taint::Taint;
 use crate::inventory::unlisted;
 use crate::platforms::local::{KIND_PROVIDER, laptop_image_marker};
 
-/// A member of an object that is not decoded yet.
+/// The `metadata`, `spec` or `status` of an object, still encoded as JSON or protobuf.
 pub(crate) trait Encoded: Clone + AsRef<[u8]> {
     fn decode<M: Message + Default + DeserializeOwned>(self) -> Result<M, String>;
 
     fn is_empty(&self) -> bool;
 }
 
-/// The members of an object that are read, not decoded yet. An absent member is empty.
+/// The `metadata`, `spec` and `status` of an object, still encoded as JSON or protobuf. An absent one decodes as empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Members<E> {
+pub(crate) struct EncodedObject<E> {
     pub(super) metadata: Option<E>,
     pub(super) spec: Option<E>,
     pub(super) status: Option<E>,
@@ -61,25 +62,25 @@ pub(crate) fn undecodable_object_error(error: &dyn std::fmt::Display) -> Box<Unr
 
 /// A Node, and the last time at which its kubelet reported.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct SeenNode {
+pub(crate) struct NodeWithHeartbeat {
     pub node: ObservedNode,
-    /// The newest `lastHeartbeatTime` of its conditions.
+    /// The newest `lastHeartbeatTime` among the Node's conditions.
     pub heartbeat: Option<Timestamp>,
 }
 
-/// The result of reading a Pod: kept, or ignored.
+/// The result of decoding a Pod: the Pod if it is relevant to the checks, or else how it was ignored.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SeenPod {
+pub enum DecodedPod {
     /// The Pod is ignored, and is outside the namespaces that components run in.
     Elsewhere,
-    /// The Pod is ignored, although components run in its namespace. For the running pod of a `DaemonSet`, `shown_node`
-    /// is the name of its node.
+    /// The Pod is ignored as irrelevant, although Kubernetes components run in its namespace. For a running pod of a
+    /// DaemonSet, `shown_node` is the name of its node.
     PassedOver { meta: Meta, shown_node: Option<String> },
     /// The Pod is kept: it may be a component's pod, or it runs cluster-autoscaler or etcd.
     Kept(ObservedPod),
 }
 
-impl SeenPod {
+impl DecodedPod {
     pub fn kept(self) -> Option<ObservedPod> {
         match self {
             Self::Kept(pod) => Some(pod),
@@ -90,7 +91,7 @@ impl SeenPod {
 
 /// A Lease: whether it belongs to an apiserver, and when it was renewed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct SeenLease {
+pub(crate) struct DecodedLease {
     /// The Lease, if it is the identity of an apiserver in `kube-system`.
     pub identity: Option<ObservedLease>,
     pub renewed: Option<Timestamp>,
@@ -105,29 +106,32 @@ const IDENTITY_VALUE: &str = "kube-apiserver";
 const LONGEST_NAME: usize = 1024;
 
 /// An object whose metadata is decoded, so that errors can name it.
-pub(super) struct NamedObject<E> {
+pub(super) struct ObjectWithDecodedMetadata<E> {
     metadata: ObjectMeta,
     spec: Option<E>,
     status: Option<E>,
 }
 
-impl<E: Encoded> Members<E> {
+impl<E: Encoded> EncodedObject<E> {
     /// Reads a Node.
-    pub(crate) fn node(self, wanted: &Wanted) -> Result<SeenNode, Box<UnreadableObject>> {
+    pub(crate) fn decode_node(
+        self,
+        wanted_keys: &WantedMetadataKeys,
+    ) -> Result<NodeWithHeartbeat, Box<UnreadableObject>> {
         let mut object = self.decode_metadata()?;
-        let meta = object.meta(wanted)?;
+        let meta = object.to_observed_meta(wanted_keys)?;
         let shows_taints = meta.uid.is_some() && object.spec.is_some();
         let NodeSpec {
             unschedulable,
             taints,
             provider_id,
-        } = object.spec()?;
+        } = object.take_and_decode_spec()?;
         let NodeStatus {
             conditions,
             addresses,
             node_info: info,
             images,
-        } = object.status()?;
+        } = object.take_and_decode_status()?;
         let os_image = lossy_str(&info.os_image);
         let mut node = ObservedNode {
             meta,
@@ -147,40 +151,52 @@ impl<E: Encoded> Members<E> {
             kubelet_version: non_empty_string(&info.kubelet_version),
             runtime_version: non_empty_string(&info.container_runtime_version),
             os: non_empty_string(&info.operating_system),
-            os_image: platform_prefix_of(&os_image).map(str::to_owned),
+            os_image: os_image_prefix_identifying_platform(&os_image).map(str::to_owned),
             system: OsImage::parse(&os_image),
             laptop_image: laptop_image_marker(&os_image),
-            kernel: Release::parse(&lossy_str(&info.kernel_version)),
+            kernel: OsOrKernelVersion::parse(&lossy_str(&info.kernel_version)),
             is_of_kind: provider_id.starts_with(KIND_PROVIDER.as_bytes()),
             hostname: addresses
                 .iter()
                 .find(|address| address.r#type == "Hostname")
                 .and_then(|address| non_empty_string(&address.address)),
-            images: images.into_iter().filter_map(component_image_names).collect(),
+            images: images
+                .into_iter()
+                .filter_map(references_if_component_image)
+                .collect(),
         };
         node.shrink_to_fit();
         let heartbeats = conditions.iter().filter_map(|it| it.last_heartbeat_time);
-        Ok(SeenNode {
+        Ok(NodeWithHeartbeat {
             node,
             heartbeat: heartbeats.filter_map(Time::timestamp).max(),
         })
     }
 
-    /// Reads a Pod, if it may belong to a component; `hosted_namespace` is the namespace of `-n`.
-    pub(crate) fn pod(
+    /// Decodes a Pod as far as needed to keep or ignore it. `hosted_control_plane_namespace` is the value of `-n`.
+    pub(crate) fn decode_pod(
         self,
-        wanted: &Wanted,
-        hosted_namespace: Option<&str>,
-    ) -> Result<SeenPod, Box<UnreadableObject>> {
+        wanted_keys: &WantedMetadataKeys,
+        hosted_control_plane_namespace: Option<&str>,
+    ) -> Result<DecodedPod, Box<UnreadableObject>> {
         let mut object = self.clone().decode_metadata()?;
-        let is_outside =
-            !is_component_namespace(Some(&lossy_str(&object.metadata.namespace)), hosted_namespace);
-        if is_outside && object.owner().is_none_or(|it| it.kind != "DaemonSet") {
-            return Ok(SeenPod::Elsewhere);
+        let is_outside = !is_component_namespace(
+            Some(&lossy_str(&object.metadata.namespace)),
+            hosted_control_plane_namespace,
+        );
+        if is_outside
+            && object
+                .controlling_or_first_owner()
+                .is_none_or(|it| it.kind != "DaemonSet")
+        {
+            return Ok(DecodedPod::Elsewhere);
         }
-        let (meta, spec) = match (object.meta(wanted), object.spec()) {
-            (Err(_), _) | (_, Err(_)) if is_outside && !self.mentions_add_on() => {
-                return Ok(SeenPod::Elsewhere);
+        let (meta, spec) = match (
+            object.to_observed_meta(wanted_keys),
+            object.take_and_decode_spec(),
+        ) {
+            (Err(_), _) | (_, Err(_)) if is_outside && !self.mentions_kube_proxy_or_cloud_manager() => {
+                return Ok(DecodedPod::Elsewhere);
             }
             (meta, spec) => (meta?, spec?),
         };
@@ -192,47 +208,51 @@ impl<E: Encoded> Members<E> {
             .iter()
             .filter_map(|container| std::str::from_utf8(&container.image).ok());
         let namespace = meta.namespace.as_deref();
-        let is_component = may_be_component(
+        let is_component = may_be_component_pod(
             namespace,
             &meta.name,
             &meta.labels,
             images.clone(),
-            hosted_namespace,
+            hosted_control_plane_namespace,
         );
         if !is_component {
             // Without containers it is unknown what the Pod runs: its object was cut or trimmed.
-            if containers.is_empty() && (!is_outside || self.mentions_add_on()) {
-                return Err(object.error(Malformed::NoContainers));
+            if containers.is_empty() && (!is_outside || self.mentions_kube_proxy_or_cloud_manager()) {
+                return Err(object.unreadable_object_error(Malformed::NoContainers));
             }
             if is_outside {
-                return Ok(SeenPod::Elsewhere);
+                return Ok(DecodedPod::Elsewhere);
             }
-            if !is_etcd(&meta, hosted_namespace) && !images.map(Reference::parse).any(|it| it.is_autoscaler())
+            if !is_etcd_member_pod(&meta, hosted_control_plane_namespace)
+                && !images.map(ImageReference::parse).any(|it| it.is_autoscaler())
             {
                 let mut phase = || {
                     object
-                        .status::<PodPhase>()
+                        .take_and_decode_status::<PodPhase>()
                         .ok()
                         .and_then(|it| non_empty_string(&it.phase))
                 };
-                let shown_node = (unlisted::is_of_daemon_set(&meta)
+                let shown_node = (unlisted::is_of_kube_system_daemon_set(&meta)
                     && unlisted::is_pod_running(&meta, phase().as_deref()))
                 .then(|| non_empty_string(&node_name))
                 .flatten();
-                return Ok(SeenPod::PassedOver { meta, shown_node });
+                return Ok(DecodedPod::PassedOver { meta, shown_node });
             }
         }
         let mut containers: Vec<_> = containers.iter().map(to_observed_container).collect();
         if is_outside {
             // A saved file has no commands, so it must not have these containers.
-            containers.retain(|it| !runs_other_program_from_add_on_image(it));
-            if !containers.iter().any(|it| add_on_of(it).is_some()) {
-                return Ok(SeenPod::Elsewhere);
+            containers.retain(|it| !runs_other_program_in_component_image(it));
+            if !containers
+                .iter()
+                .any(|it| proxy_or_cloud_manager_run_by(it).is_some())
+            {
+                return Ok(DecodedPod::Elsewhere);
             }
         }
-        let status: PodStatus = match object.status() {
+        let status: PodStatus = match object.take_and_decode_status() {
             Err(_) if !is_component => {
-                return Ok(SeenPod::PassedOver {
+                return Ok(DecodedPod::PassedOver {
                     meta,
                     shown_node: None,
                 });
@@ -254,14 +274,14 @@ impl<E: Encoded> Members<E> {
             statuses: (!statuses.is_empty()).then_some(statuses),
         };
         pod.shrink_to_fit();
-        Ok(SeenPod::Kept(pod))
+        Ok(DecodedPod::Kept(pod))
     }
 
     /// Reads a Lease.
-    pub(crate) fn lease(self) -> Result<SeenLease, Box<UnreadableObject>> {
+    pub(crate) fn decode_lease(self) -> Result<DecodedLease, Box<UnreadableObject>> {
         let mut object = self.decode_metadata()?;
-        let meta = object.meta(&Wanted::new([IDENTITY_LABEL.to_owned()]))?;
-        let LeaseSpec { renew_time, .. } = object.spec()?;
+        let meta = object.to_observed_meta(&WantedMetadataKeys::new([IDENTITY_LABEL.to_owned()]))?;
+        let LeaseSpec { renew_time, .. } = object.take_and_decode_spec()?;
         let renewed = renew_time.and_then(Time::timestamp);
         let is_identity = meta.label(IDENTITY_LABEL) == Some(IDENTITY_VALUE)
             && meta
@@ -269,15 +289,15 @@ impl<E: Encoded> Members<E> {
                 .as_deref()
                 .is_none_or(|namespace| namespace == "kube-system");
         let identity = is_identity.then_some(ObservedLease { meta, renewed });
-        Ok(SeenLease { identity, renewed })
+        Ok(DecodedLease { identity, renewed })
     }
 
     /// Reads a Lease, if it is that of a controller of k0s.
-    pub(crate) fn controller_lease(self) -> Option<K0sObject> {
+    pub(crate) fn decode_k0s_controller_lease(self) -> Option<K0sObject> {
         let mut object = self.decode_metadata().ok()?;
         let name = object.metadata.name.strip_prefix(LEASE_PREFIX.as_bytes())?;
         let hostname = String::from_utf8_lossy(name).into_owned();
-        let spec: LeaseSpec = object.spec().ok()?;
+        let spec: LeaseSpec = object.take_and_decode_spec().ok()?;
         let renewed = spec.renew_time.filter(|_| !spec.holder_identity.is_empty());
         (object.metadata.namespace == LEASE_NAMESPACE).then(|| K0sObject::Lease {
             hostname,
@@ -285,11 +305,12 @@ impl<E: Encoded> Members<E> {
         })
     }
 
-    /// Reads a `ControlNode`. If it cannot be read, its Lease still shows a controller of unknown version.
-    pub(crate) fn control_node(self) -> Option<K0sObject> {
+    /// Decodes a k0s `ControlNode`; `None` if it is invalid. The controller's Lease then still shows that it exists,
+    /// with an unknown version.
+    pub(crate) fn decode_k0s_control_node(self) -> Option<K0sObject> {
         let mut object = self.decode_metadata().ok()?;
-        let meta = object.meta(&Wanted::default()).ok()?;
-        let status: ControlNodeStatus = object.status().ok()?;
+        let meta = object.to_observed_meta(&WantedMetadataKeys::default()).ok()?;
+        let status: ControlNodeStatus = object.take_and_decode_status().ok()?;
         Some(K0sObject::ControlNode(Controller {
             hostname: meta.label(HOSTNAME).unwrap_or(&meta.name).to_owned(),
             name: meta.name,
@@ -301,16 +322,18 @@ impl<E: Encoded> Members<E> {
     }
 
     /// Reads a `ClusterOperator`.
-    pub(crate) fn operator(self) -> Result<ObservedOperator, Box<UnreadableObject>> {
+    pub(crate) fn decode_cluster_operator(self) -> Result<ObservedOperator, Box<UnreadableObject>> {
         let mut object = self.decode_metadata()?;
-        let meta = object.meta(&Wanted::default())?;
-        let OperatorStatus { conditions, versions } = object.status()?;
+        let meta = object.to_observed_meta(&WantedMetadataKeys::default())?;
+        let OperatorStatus { conditions, versions } = object.take_and_decode_status()?;
         let trouble = |state: OperatorState| {
-            let own = conditions.iter().find(|it| it.r#type == state.condition().0)?;
-            state.is_shown_by(&own.status).then(|| {
+            let own = conditions
+                .iter()
+                .find(|it| it.r#type == state.condition_type_and_status().0)?;
+            state.matches_condition_status(&own.status).then(|| {
                 (
                     state,
-                    Trouble::new(&lossy_string(&own.reason), &lossy_string(&own.message)),
+                    OperatorConditionText::new(&lossy_string(&own.reason), &lossy_string(&own.message)),
                 )
             })
         };
@@ -326,10 +349,10 @@ impl<E: Encoded> Members<E> {
         })
     }
 
-    /// The object's name if it is a manifest, and otherwise `None`. An object without status, node and creation time was
-    /// not read from a cluster. A uid shows nothing, because RKE2 writes one into its static pod manifests, nor does a
-    /// resource version that was copied.
-    pub(crate) fn name_if_manifest(self) -> Option<String> {
+    /// The object's name if it is a manifest for `kubectl apply`: it has no status, node or creation time, so it was
+    /// not read from a cluster. A uid proves nothing, because RKE2 writes one into its static pod manifests, and a
+    /// resource version may have been copied.
+    pub(crate) fn name_if_unapplied_manifest(self) -> Option<String> {
         if self.status.is_some_and(|status| !status.is_empty()) {
             return None;
         }
@@ -346,7 +369,7 @@ impl<E: Encoded> Members<E> {
     }
 
     /// The object's name and resource version. The bookmark of a watch has an empty name.
-    pub(crate) fn name_and_version(self) -> Option<(String, String)> {
+    pub(crate) fn name_and_resource_version(self) -> Option<(String, String)> {
         let metadata: ObjectMeta = self.metadata?.decode().ok()?;
         Some((
             lossy_string(&metadata.name),
@@ -354,9 +377,9 @@ impl<E: Encoded> Members<E> {
         ))
     }
 
-    /// Whether kube-proxy or a cloud-controller-manager is named anywhere in the object. Outside the component
-    /// namespaces, an object that cannot be read is a gap only then.
-    pub(super) fn mentions_add_on(&self) -> bool {
+    /// Whether kube-proxy or a cloud-controller-manager is named anywhere in the object. Outside the namespaces of
+    /// Kubernetes components, only such an object is reported as missing data if it cannot be decoded.
+    pub(super) fn mentions_kube_proxy_or_cloud_manager(&self) -> bool {
         let mut members = [&self.metadata, &self.spec, &self.status].into_iter().flatten();
         members.any(|member| {
             Component::ADD_ONS
@@ -365,13 +388,13 @@ impl<E: Encoded> Members<E> {
         })
     }
 
-    pub(super) fn decode_metadata(self) -> Result<NamedObject<E>, Box<UnreadableObject>> {
-        let mut object = NamedObject {
+    pub(super) fn decode_metadata(self) -> Result<ObjectWithDecodedMetadata<E>, Box<UnreadableObject>> {
+        let mut object = ObjectWithDecodedMetadata {
             metadata: ObjectMeta::default(),
             spec: self.spec,
             status: self.status,
         };
-        object.metadata = object.decode("metadata", self.metadata)?;
+        object.metadata = object.decode_field("metadata", self.metadata)?;
         if object.metadata.name.len() > LONGEST_NAME {
             return Err(undecodable_object_error(&"its name is longer than 1,024 bytes"));
         }
@@ -379,8 +402,8 @@ impl<E: Encoded> Members<E> {
     }
 }
 
-impl<E: Encoded> NamedObject<E> {
-    fn error(&self, malformed: Malformed) -> Box<UnreadableObject> {
+impl<E: Encoded> ObjectWithDecodedMetadata<E> {
+    fn unreadable_object_error(&self, malformed: Malformed) -> Box<UnreadableObject> {
         Box::new(UnreadableObject {
             namespace: non_empty_string(&self.metadata.namespace),
             name: non_empty_string(&self.metadata.name),
@@ -389,9 +412,9 @@ impl<E: Encoded> NamedObject<E> {
         })
     }
 
-    pub(super) fn decode<M>(
+    pub(super) fn decode_field<M>(
         &self,
-        member: &'static str,
+        field_name: &'static str,
         encoded: Option<E>,
     ) -> Result<M, Box<UnreadableObject>>
     where
@@ -400,42 +423,48 @@ impl<E: Encoded> NamedObject<E> {
         encoded
             .map_or_else(|| Ok(M::default()), E::decode)
             .map_err(|detail| {
-                self.error(Malformed::Field {
-                    member: member.to_owned(),
+                self.unreadable_object_error(Malformed::Field {
+                    member: field_name.to_owned(),
                     detail: trimmed_excerpt_if_not_empty(&detail),
                 })
             })
     }
 
-    pub(super) fn spec<M: Message + Default + DeserializeOwned>(
+    pub(super) fn take_and_decode_spec<M: Message + Default + DeserializeOwned>(
         &mut self,
     ) -> Result<M, Box<UnreadableObject>> {
         let spec = self.spec.take();
-        self.decode("spec", spec)
+        self.decode_field("spec", spec)
     }
 
-    pub(super) fn status<M: Message + Default + DeserializeOwned>(
+    pub(super) fn take_and_decode_status<M: Message + Default + DeserializeOwned>(
         &mut self,
     ) -> Result<M, Box<UnreadableObject>> {
         let status = self.status.take();
-        self.decode("status", status)
+        self.decode_field("status", status)
     }
 
-    /// The controlling owner, or the first.
-    fn owner(&self) -> Option<&OwnerReference> {
+    /// The object's owner reference that has `controller: true`, or else its first owner reference.
+    fn controlling_or_first_owner(&self) -> Option<&OwnerReference> {
         let owners = &self.metadata.owner_references;
         owners.iter().find(|owner| owner.controller).or(owners.first())
     }
 
-    pub(super) fn meta(&self, wanted: &Wanted) -> Result<Meta, Box<UnreadableObject>> {
-        let (metadata, owner) = (&self.metadata, self.owner());
+    pub(super) fn to_observed_meta(
+        &self,
+        wanted_keys: &WantedMetadataKeys,
+    ) -> Result<Meta, Box<UnreadableObject>> {
+        let (metadata, owner) = (&self.metadata, self.controlling_or_first_owner());
         Ok(Meta {
-            name: non_empty_string(&metadata.name).ok_or_else(|| self.error(Malformed::Nameless))?,
+            name: non_empty_string(&metadata.name)
+                .ok_or_else(|| self.unreadable_object_error(Malformed::Nameless))?,
             namespace: non_empty_string(&metadata.namespace),
             uid: non_empty_string(&metadata.uid),
             resource_version: non_empty_string(&metadata.resource_version),
-            labels: wanted_entries(&metadata.labels, |key| wanted.label(key)),
-            annotations: wanted_entries(&metadata.annotations, |key| wanted.annotation(key)),
+            labels: sorted_entries_with_wanted_keys(&metadata.labels, |key| wanted_keys.label(key)),
+            annotations: sorted_entries_with_wanted_keys(&metadata.annotations, |key| {
+                wanted_keys.annotation(key)
+            }),
             deleting: metadata.deletion_timestamp.is_some(),
             owner: owner.map(|owner| Owner::new(lossy_str(&owner.kind), lossy_str(&owner.name))),
         })
@@ -456,14 +485,22 @@ fn lossy_str(bytes: &Bytes) -> Cow<'_, str> {
     std::str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed)
 }
 
-fn find_condition<'a>(conditions: &'a [Condition], wanted: &str) -> Option<&'a Condition> {
-    conditions.iter().find(|condition| condition.r#type == wanted)
+fn find_condition<'a>(conditions: &'a [Condition], condition_type: &str) -> Option<&'a Condition> {
+    conditions
+        .iter()
+        .find(|condition| condition.r#type == condition_type)
 }
 
-/// The wanted entries, sorted. If a key appears twice, the last value counts, as in all JSON.
-fn wanted_entries(entries: &[Entry], wanted: impl Fn(&str) -> bool) -> Vec<(String, String)> {
+/// The labels or annotations whose keys are wanted, sorted by key. If a key appears twice, the last value counts, as in
+/// all JSON.
+fn sorted_entries_with_wanted_keys(
+    entries: &[Entry],
+    is_wanted_key: impl Fn(&str) -> bool,
+) -> Vec<(String, String)> {
     let entry = |entry: &Entry| {
-        let key = std::str::from_utf8(&entry.key).ok().filter(|key| wanted(key))?;
+        let key = std::str::from_utf8(&entry.key)
+            .ok()
+            .filter(|key| is_wanted_key(key))?;
         Some((key.to_owned(), lossy_string(&entry.value)))
     };
     let mut kept: Vec<_> = entries.iter().rev().filter_map(entry).collect();
@@ -492,7 +529,7 @@ fn to_observed_container_status(status: &ContainerStatus) -> observed::Container
     observed::ContainerStatus {
         // A state alone shows nothing: files of the form v2 have `waiting: {}`, and claim nothing about what runs.
         not_running: (status.ready == Some(false) || reason.is_some())
-            .then(|| NotRunning::new(&reason.unwrap_or_default())),
+            .then(|| NotRunningStatus::new(&reason.unwrap_or_default())),
         name: lossy_string(&status.name),
         image: non_empty_string(&status.image),
         image_id: non_empty_string(&status.image_id),
@@ -504,9 +541,11 @@ fn to_observed_container_status(status: &ContainerStatus) -> observed::Container
     }
 }
 
-/// The names of an image, if they connect a digest with a tag of a component's image.
-fn component_image_names(encoded: Bytes) -> Option<Vec<String>> {
-    let image = may_name_component(&encoded).then(|| ContainerImage::decode(encoded).ok())??;
+/// All names of an entry in a Node's `status.images`, if it is the image of a Kubernetes component and has both a
+/// digest and a tag. They map that digest to a version.
+fn references_if_component_image(encoded_image: Bytes) -> Option<Vec<String>> {
+    let image = may_contain_component_image_name(&encoded_image)
+        .then(|| ContainerImage::decode(encoded_image).ok())??;
     let is_digest = |name: &Bytes| name.contains(&b'@');
     let names = || image.names.iter();
     let is_kept = names().any(names_component) && names().any(is_digest) && !names().all(is_digest);

@@ -8,7 +8,8 @@ use serde::Deserialize;
 use serde::de::{Deserializer, SeqAccess, Visitor};
 use serde_json::value::RawValue;
 
-/// The most bytes that are buffered. The head of a table has three kilobytes, and a row a hundred bytes.
+/// The most bytes of a Table response that are buffered. The part before the rows has three kilobytes, and a row a
+/// hundred bytes.
 const LARGEST: usize = 64 << 10;
 
 const ROWS: &[u8] = b"\"rows\":";
@@ -39,7 +40,8 @@ struct TableRow<'a> {
     cells: Cells<'a>,
 }
 
-/// The first cells of a row, without an allocation. A table of pods has nine columns.
+/// The raw JSON of the first twelve cells in a row of a `meta.k8s.io` Table, without an allocation. A table of pods has
+/// nine columns.
 #[derive(Default)]
 struct Cells<'a>([&'a str; 12]);
 
@@ -87,14 +89,14 @@ pub enum NoTable {
 #[derive(Default)]
 pub struct TableReader {
     buffer: BytesMut,
-    /// The indexes of the columns Name and Node; `None` until the head is read.
+    /// The indexes of the columns Name and Node; `None` until the column definitions are read.
     columns: Option<(usize, usize)>,
     has_rows: bool,
 }
 
 impl TableReader {
-    /// Adds the next bytes, and calls `each` with the name and the node of every whole row. Returns the token of the
-    /// next page when the head has arrived.
+    /// Adds the next bytes of the response, and calls `each` with the pod name and node name of every complete row.
+    /// Returns the `continue` token once, when the Table's metadata has arrived.
     pub fn push(
         &mut self,
         chunk: &[u8],
@@ -102,7 +104,7 @@ impl TableReader {
     ) -> Result<Option<String>, NoTable> {
         self.buffer.extend_from_slice(chunk);
         let token = if self.columns.is_none() {
-            self.read_columns_and_continue_token()?
+            self.read_columns_and_return_continue_token()?
         } else {
             None
         };
@@ -110,7 +112,7 @@ impl TableReader {
         let text = std::str::from_utf8(&self.buffer)
             .unwrap_or_else(|_| self.buffer.utf8_chunks().next().map_or("", |chunk| chunk.valid()));
         let mut rest = text;
-        while let Some(after) = self.read_row_and_return_rest(rest, &mut each)? {
+        while let Some(after) = self.read_row_and_return_remaining_text(rest, &mut each)? {
             rest = after;
             self.has_rows = true;
         }
@@ -120,7 +122,7 @@ impl TableReader {
             .ok_or(NoTable::Incomplete)
     }
 
-    /// An error unless only the end of the table is left.
+    /// Returns an error if the response ended before the Table was complete.
     pub fn finish(self) -> Result<(), NoTable> {
         let rest: Vec<u8> = self
             .buffer
@@ -133,7 +135,7 @@ impl TableReader {
         }
     }
 
-    fn read_columns_and_continue_token(&mut self) -> Result<Option<String>, NoTable> {
+    fn read_columns_and_return_continue_token(&mut self) -> Result<Option<String>, NoTable> {
         let Some(at) = memchr::memmem::find(&self.buffer, ROWS) else {
             return Ok(None);
         };
@@ -153,10 +155,10 @@ impl TableReader {
     }
 
     /// Reads the next row and returns the text after it; `None` if no whole row follows.
-    fn read_row_and_return_rest<'a>(
+    fn read_row_and_return_remaining_text<'a>(
         &self,
         text: &'a str,
-        each: &mut impl FnMut(&str, Option<&str>),
+        on_pod_and_node_name: &mut impl FnMut(&str, Option<&str>),
     ) -> Result<Option<&'a str>, NoTable> {
         let before = if self.has_rows { ',' } else { '[' };
         let rest = text.trim_ascii_start().strip_prefix(before);
@@ -179,7 +181,7 @@ impl TableReader {
         let name = text(name)
             .filter(|name| !name.is_empty())
             .ok_or(NoTable::Nameless)?;
-        each(&name, text(node).as_deref().filter(|node| *node != "<none>"));
+        on_pod_and_node_name(&name, text(node).as_deref().filter(|node| *node != "<none>"));
         Ok(Some(&rest[rows.byte_offset()..]))
     }
 }

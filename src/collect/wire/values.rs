@@ -18,7 +18,7 @@ pub(crate) struct Entry {
     pub(crate) value: Bytes,
 }
 
-/// `Time` and `MicroTime`; a string in JSON.
+/// A Kubernetes `Time` or `MicroTime`: seconds and nanoseconds in protobuf, and an RFC 3339 string in JSON.
 #[derive(Clone, Copy, PartialEq, Message)]
 pub(crate) struct Time {
     #[prost(int64, tag = "1")]
@@ -28,7 +28,7 @@ pub(crate) struct Time {
 }
 
 impl Time {
-    /// Parses a time. An invalid one still counts as present.
+    /// Parses an RFC 3339 time. Invalid text gives an out-of-range time, so that the field still counts as present.
     pub(super) fn parse(text: &[u8]) -> Self {
         let timestamp = std::str::from_utf8(text)
             .ok()
@@ -57,8 +57,8 @@ impl From<Timestamp> for Time {
     }
 }
 
-/// The most elements in a list or a map that is read. An element of two characters may become a struct of a hundred
-/// bytes, so the number is limited.
+/// The most elements that are accepted in a JSON list or map. The limit protects memory, because an element of two
+/// characters may decode to a struct of a hundred bytes.
 const MAX_ELEMENTS: usize = 50_000;
 
 /// Deserializes a value; null becomes the type's default.
@@ -98,7 +98,7 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for LenientList<T> {
             fn visit_seq<A: SeqAccess<'de>>(mut self, mut list: A) -> Result<Self::Value, A::Error> {
                 while let Some(element) = list.next_element::<Option<T>>()? {
                     self.0.extend(element);
-                    check_element_count(self.0.len())?;
+                    reject_too_many_elements(self.0.len())?;
                 }
                 Ok(LenientList(self.0))
             }
@@ -107,14 +107,14 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for LenientList<T> {
     }
 }
 
-fn check_element_count<E: Error>(elements: usize) -> Result<(), E> {
-    if elements > MAX_ELEMENTS {
+fn reject_too_many_elements<E: Error>(element_count: usize) -> Result<(), E> {
+    if element_count > MAX_ELEMENTS {
         return Err(E::custom(format_args!("more than {MAX_ELEMENTS} elements")));
     }
     Ok(())
 }
 
-/// A string as bytes.
+/// A JSON string that is deserialized into `Bytes`.
 #[derive(Default)]
 struct JsonBytes(Bytes);
 
@@ -181,7 +181,7 @@ impl<'de> Deserialize<'de> for Entries {
                 while let Some((JsonBytes(key), value)) = map.next_entry::<JsonBytes, Option<JsonBytes>>()? {
                     let JsonBytes(value) = value.unwrap_or_default();
                     self.0.push(Entry { key, value });
-                    check_element_count(self.0.len())?;
+                    reject_too_many_elements(self.0.len())?;
                 }
                 Ok(Entries(self.0))
             }

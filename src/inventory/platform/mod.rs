@@ -10,8 +10,8 @@ mod names;
 
 pub use crate::platforms::Platform;
 pub use detect::{Detected, Mark};
-pub(super) use detect::{DetectionInput, detect_distribution, detect_platform};
+pub(super) use detect::{DetectionInput, detect_platform_for_skew_limits, detect_platform_for_upgrades};
 pub(crate) use names::{
-    has_commit_hash, node_annotation_keys, node_label_keys, platform_prefix_of, pod_annotation_keys,
-    version_suffixes,
+    has_commit_hash, os_image_prefix_identifying_platform, platform_node_annotation_keys,
+    platform_node_label_keys, platform_pod_annotation_keys, platform_suffixes_in_version,
 };

@@ -1,49 +1,50 @@
 //! The keys and texts by which platforms are recognised.
 
-use crate::platforms::{self, Marker, Variant};
+use crate::platforms::{self, PlatformMarker, VariantMarker};
 
-fn platform_markers() -> impl Iterator<Item = Marker> {
+fn platform_markers() -> impl Iterator<Item = PlatformMarker> {
     platforms::ALL
         .iter()
         .flat_map(|spec| spec.markers.iter().copied())
 }
 
-pub(crate) fn node_label_keys() -> impl Iterator<Item = &'static str> {
+pub(crate) fn platform_node_label_keys() -> impl Iterator<Item = &'static str> {
     let of_signs = platform_markers().flat_map(|sign| match sign {
-        Marker::Labels(keys) => keys.to_vec(),
-        Marker::ServerLabel(key) => key.to_vec(),
-        Marker::Annotation { unless, .. } => Vec::from_iter(unless),
-        Marker::Version(_) | Marker::CommitHash | Marker::ApiserverAnnotation(_) | Marker::OsImage(_) => {
-            Vec::new()
-        }
+        PlatformMarker::Labels(keys) => keys.to_vec(),
+        PlatformMarker::ServerLabel(key) => key.to_vec(),
+        PlatformMarker::Annotation { unless, .. } => Vec::from_iter(unless),
+        PlatformMarker::Version(_)
+        | PlatformMarker::CommitHash
+        | PlatformMarker::ApiserverAnnotation(_)
+        | PlatformMarker::OsImage(_) => Vec::new(),
     });
     let variants = platforms::ALL.iter().flat_map(|spec| spec.variants);
     let of_variants = variants.filter_map(|(variant, _)| match *variant {
-        Variant::Label(key) => Some(key),
-        Variant::OwnApiservers | Variant::ApiserverArgument(_) => None,
+        VariantMarker::Label(key) => Some(key),
+        VariantMarker::OwnApiservers | VariantMarker::ApiserverArgument(_) => None,
     });
     let of_notes = platforms::upgraders().filter_map(|upgrader| Some(upgrader.if_labelled?.0));
     of_signs.chain(of_variants).chain(of_notes)
 }
 
-pub(crate) fn node_annotation_keys() -> impl Iterator<Item = &'static str> {
+pub(crate) fn platform_node_annotation_keys() -> impl Iterator<Item = &'static str> {
     platform_markers().filter_map(|sign| match sign {
-        Marker::Annotation { key, .. } => Some(key),
+        PlatformMarker::Annotation { key, .. } => Some(key),
         _ => None,
     })
 }
 
-pub(crate) fn pod_annotation_keys() -> impl Iterator<Item = &'static str> {
+pub(crate) fn platform_pod_annotation_keys() -> impl Iterator<Item = &'static str> {
     platform_markers().filter_map(|sign| match sign {
-        Marker::ApiserverAnnotation(key) => Some(key),
+        PlatformMarker::ApiserverAnnotation(key) => Some(key),
         _ => None,
     })
 }
 
-/// The parts of a version string that show platforms.
-pub(crate) fn version_suffixes(version: &str) -> impl Iterator<Item = &'static str> {
+/// The parts of a version string by which a platform is recognised, such as `+k3s`.
+pub(crate) fn platform_suffixes_in_version(version: &str) -> impl Iterator<Item = &'static str> {
     platform_markers().filter_map(move |sign| match sign {
-        Marker::Version(text) if version.contains(text) => Some(text),
+        PlatformMarker::Version(text) if version.contains(text) => Some(text),
         _ => None,
     })
 }
@@ -58,10 +59,10 @@ pub(crate) fn has_commit_hash(version: &str) -> bool {
     })
 }
 
-/// The beginning of an operating system's name, if it shows a platform. Decoders keep only this.
-pub(crate) fn platform_prefix_of(os_image: &str) -> Option<&'static str> {
+/// The start of a Node's `osImage`, if a platform is recognised by it. Only this part is kept when Nodes are decoded.
+pub(crate) fn os_image_prefix_identifying_platform(os_image: &str) -> Option<&'static str> {
     platform_markers().find_map(|sign| match sign {
-        Marker::OsImage(start) => os_image.starts_with(start).then_some(start),
+        PlatformMarker::OsImage(start) => os_image.starts_with(start).then_some(start),
         _ => None,
     })
 }

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::emulation::{self, EmulationFlag};
 use super::nodes;
-use super::pods::CountedPod;
+use super::pods::JudgedComponentPod;
 use crate::inventory::component::{self, Component, Instance, InstanceSource};
 use crate::inventory::extras::Controller;
 use crate::inventory::k0s;
@@ -16,11 +16,12 @@ use crate::inventory::observed::{ObservedOperator, VersionAnswer, non_empty};
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 
-/// The sources of instances.
-pub(super) struct Sources<'a> {
-    pub(super) pods: &'a [CountedPod<'a>],
+/// Everything that can show an instance of a control plane component: pods, `/version`, nodes, ClusterOperators and k0s
+/// controllers.
+pub(super) struct InstanceSources<'a> {
+    pub(super) pods: &'a [JudgedComponentPod<'a>],
     /// The answers of `/version`, or the version of `--server-version`.
-    pub(super) answers: &'a [DistinctAnswer],
+    pub(super) answers: &'a [ParsedVersionAnswer],
     /// How many apiservers have a live Lease.
     pub(super) running: Option<usize>,
     pub(super) nodes: &'a [Node],
@@ -29,14 +30,14 @@ pub(super) struct Sources<'a> {
 }
 
 /// Collects the instances of the control plane from all sources, sorted.
-pub(super) fn collect_instances(sources: &Sources<'_>) -> Vec<Instance> {
+pub(super) fn collect_control_plane_instances(sources: &InstanceSources<'_>) -> Vec<Instance> {
     let mut instances: Vec<Instance> = sources
         .pods
         .iter()
         .filter(|pod| pod.claim.component != Component::KubeProxy)
         .map(|pod| instance_from_pod(pod, sources.answers))
         .collect();
-    set_single_apiserver_version(&mut instances, sources);
+    set_only_apiserver_version_from_endpoint(&mut instances, sources);
     instances.extend(sources.operators.iter().filter_map(|(component, operator)| {
         Some(Instance {
             component: *component,
@@ -49,9 +50,9 @@ pub(super) fn collect_instances(sources: &Sources<'_>) -> Vec<Instance> {
             judged: true,
         })
     }));
-    instances.extend(apiservers_of_server_nodes(sources));
+    instances.extend(apiservers_bundled_with_kubelets(sources));
     let answered = sources.answers.first().map(|answer| Release::of(&answer.version));
-    k0s::add_apiservers(&mut instances, sources.controllers, sources.nodes, answered);
+    k0s::add_apiservers_of_k0s_controllers(&mut instances, sources.controllers, sources.nodes, answered);
     for instance in &mut instances {
         // Neither a ClusterOperator nor a server node shows arguments. Each apiserver emulates the minor that a server of
         // its version reports.
@@ -70,22 +71,22 @@ pub(super) fn collect_instances(sources: &Sources<'_>) -> Vec<Instance> {
         .filter(|answer| {
             !instances
                 .iter()
-                .any(|instance| may_have_given_answer(instance, answer, sources.nodes))
+                .any(|instance| may_have_given_version_answer(instance, answer, sources.nodes))
         })
-        .map(instance_from_answer)
+        .map(apiserver_from_version_answer)
         .collect();
     instances.extend(unseen);
     component::sort_instances(&mut instances);
     instances
 }
 
-fn instance_from_pod(pod: &CountedPod<'_>, answers: &[DistinctAnswer]) -> Instance {
+fn instance_from_pod(pod: &JudgedComponentPod<'_>, answers: &[ParsedVersionAnswer]) -> Instance {
     let version = pod.version.clone().ok().filter(|_| pod.is_kubernetes);
     let is_silent = pod
         .claim
         .container
         .is_none_or(|container| container.arguments.is_empty());
-    let asked = pod.emulation();
+    let asked = pod.emulated_version_flag();
     let emulated =
         if pod.claim.component == Component::KubeApiserver && (is_silent || asked == EmulationFlag::Unread) {
             reported_emulated_minor(version.as_ref(), answers)
@@ -97,7 +98,7 @@ fn instance_from_pod(pod: &CountedPod<'_>, answers: &[DistinctAnswer]) -> Instan
     Instance {
         component: pod.claim.component,
         name: pod.pod.meta.name.clone(),
-        node: pod.node().map(str::to_owned),
+        node: pod.node_name().map(str::to_owned),
         judged: version.is_some() || emulated.is_some(),
         version,
         emulated,
@@ -106,23 +107,27 @@ fn instance_from_pod(pod: &CountedPod<'_>, answers: &[DistinctAnswer]) -> Instan
     }
 }
 
-/// Whether `/version` shows the emulation of an apiserver whose arguments do not.
-pub(super) fn is_emulation_reported(pod: &CountedPod<'_>, answers: &[DistinctAnswer]) -> bool {
+/// Whether this pod is a kube-apiserver, and an answer of `/version` with the same binary version reports the emulated
+/// minor. The pod's arguments then need not show it.
+pub(super) fn version_endpoint_reports_emulation_of(
+    pod: &JudgedComponentPod<'_>,
+    answers: &[ParsedVersionAnswer],
+) -> bool {
     let is_reported = |version: &Version| {
         answers
             .iter()
-            .any(|answer| answer.reports_emulation && is_same_binary(version, &answer.version))
+            .any(|answer| answer.reports_emulation && may_be_same_binary(version, &answer.version))
     };
     pod.claim.component == Component::KubeApiserver && pod.version.as_ref().is_ok_and(is_reported)
 }
 
-/// The answer of `/version` that gives the version of the only apiserver; `None` unless there is exactly one and its
-/// image shows no version.
-pub(super) fn answer_for_single_unread_apiserver<'a>(
-    pods: &[CountedPod<'_>],
-    answers: &'a [DistinctAnswer],
-    running_apiservers: Option<usize>,
-) -> Option<&'a DistinctAnswer> {
+/// The answer of `/version` that supplies the version of the cluster's only kube-apiserver; `None` unless there is
+/// exactly one kube-apiserver and its image shows no version.
+pub(super) fn answer_for_only_apiserver_without_version<'a>(
+    pods: &[JudgedComponentPod<'_>],
+    answers: &'a [ParsedVersionAnswer],
+    live_apiserver_lease_count: Option<usize>,
+) -> Option<&'a ParsedVersionAnswer> {
     let mut apiservers = pods
         .iter()
         .filter(|pod| pod.claim.component == Component::KubeApiserver);
@@ -132,19 +137,20 @@ pub(super) fn answer_for_single_unread_apiserver<'a>(
     let (first, rest) = answers.split_first()?;
     let is_one_server = rest
         .iter()
-        .all(|answer| is_same_binary(&answer.version, &first.version));
-    let is_single = running_apiservers.is_none_or(|count| count == 1);
+        .all(|answer| may_be_same_binary(&answer.version, &first.version));
+    let is_single = live_apiserver_lease_count.is_none_or(|count| count == 1);
     // If answers differ in the emulated minor, the lowest counts.
     let lowest = answers.iter().filter(|answer| answer.reports_emulation);
-    let lowest = lowest.min_by_key(|answer| answer.effective());
+    let lowest = lowest.min_by_key(|answer| answer.emulated_or_binary_minor());
     let is_unread = single.version.is_err() && single.image().is_some() && single.has_run();
     (is_unread && is_single && is_one_server).then(|| lowest.unwrap_or(first))
 }
 
-/// Gives a single apiserver with an unread image the version of `/version`. It emulates the minor that `/version`
-/// reports, else the one in the pod's flag.
-fn set_single_apiserver_version(instances: &mut [Instance], sources: &Sources<'_>) {
-    let Some(answer) = answer_for_single_unread_apiserver(sources.pods, sources.answers, sources.running)
+/// If the only kube-apiserver has an image that shows no version, gives it the version from `/version`. Its emulated
+/// minor is the one that `/version` reports, else that of the pod's `--emulated-version`.
+fn set_only_apiserver_version_from_endpoint(instances: &mut [Instance], sources: &InstanceSources<'_>) {
+    let Some(answer) =
+        answer_for_only_apiserver_without_version(sources.pods, sources.answers, sources.running)
     else {
         return;
     };
@@ -163,13 +169,15 @@ fn set_single_apiserver_version(instances: &mut [Instance], sources: &Sources<'_
     }
 }
 
-fn apiservers_of_server_nodes<'a>(sources: &'a Sources<'_>) -> impl Iterator<Item = Instance> + 'a {
+fn apiservers_bundled_with_kubelets<'a>(
+    sources: &'a InstanceSources<'_>,
+) -> impl Iterator<Item = Instance> + 'a {
     let apiservers = sources
         .pods
         .iter()
         .filter(|pod| pod.claim.component == Component::KubeApiserver);
-    let with_pod: BTreeSet<&str> = apiservers.filter_map(CountedPod::node).collect();
-    nodes::embedded_apiservers(sources.nodes)
+    let with_pod: BTreeSet<&str> = apiservers.filter_map(JudgedComponentPod::node_name).collect();
+    nodes::nodes_with_bundled_apiserver(sources.nodes)
         .filter(move |(node, _)| !with_pod.contains(node.name.as_str()))
         .map(|(node, version)| Instance {
             component: Component::KubeApiserver,
@@ -183,7 +191,7 @@ fn apiservers_of_server_nodes<'a>(sources: &'a Sources<'_>) -> impl Iterator<Ite
         })
 }
 
-fn instance_from_answer(answer: &DistinctAnswer) -> Instance {
+fn apiserver_from_version_answer(answer: &ParsedVersionAnswer) -> Instance {
     Instance {
         component: Component::KubeApiserver,
         name: answer.version.raw().to_owned(),
@@ -196,17 +204,19 @@ fn instance_from_answer(answer: &DistinctAnswer) -> Instance {
     }
 }
 
-/// Whether an instance from another source may have given this answer.
-fn may_have_given_answer(instance: &Instance, answer: &DistinctAnswer, nodes: &[Node]) -> bool {
+/// Whether this answer of `/version` may have come from a kube-apiserver that is already known from another source, such
+/// as its pod.
+fn may_have_given_version_answer(instance: &Instance, answer: &ParsedVersionAnswer, nodes: &[Node]) -> bool {
     let host = || nodes.iter().find(|it| Some(&it.name) == instance.node.as_ref());
     instance.component == Component::KubeApiserver
-        && Release::of_instance(instance, host()).is_some_and(|own| own.may_be(Release::of(&answer.version)))
-        && (!answer.reports_emulation || instance.effective() == Some(answer.effective()))
+        && Release::of_instance(instance, host())
+            .is_some_and(|own| own.may_equal(Release::of(&answer.version)))
+        && (!answer.reports_emulation || instance.effective() == Some(answer.emulated_or_binary_minor()))
 }
 
 /// An answer of `/version` with a valid Kubernetes version.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct DistinctAnswer {
+pub(super) struct ParsedVersionAnswer {
     pub(super) version: Version,
     /// The minor that the server emulates, if it differs from the binary's.
     pub(super) emulated: Option<Minor>,
@@ -215,22 +225,22 @@ pub(super) struct DistinctAnswer {
     pub(super) from: InstanceSource,
 }
 
-impl DistinctAnswer {
-    /// The minor that the policy judges.
-    pub(super) fn effective(&self) -> Minor {
+impl ParsedVersionAnswer {
+    /// The minor that the skew policy applies to: the emulated one, else that of the binary.
+    pub(super) fn emulated_or_binary_minor(&self) -> Minor {
         self.emulated.unwrap_or_else(|| self.version.minor())
     }
 }
 
 /// The different answers of `/version`, oldest first. The value of `--server-version`, if given, replaces them all.
-pub(super) fn distinct_answers(
+pub(super) fn distinct_version_answers(
     versions: &[VersionAnswer],
     server_version_flag: Option<&str>,
-) -> Vec<DistinctAnswer> {
-    let mut answers: Vec<DistinctAnswer> = match server_version_flag.and_then(|it| non_empty(Some(it))) {
+) -> Vec<ParsedVersionAnswer> {
+    let mut answers: Vec<ParsedVersionAnswer> = match server_version_flag.and_then(|it| non_empty(Some(it))) {
         Some(given) => given
             .parse()
-            .map(|version| DistinctAnswer {
+            .map(|version| ParsedVersionAnswer {
                 version,
                 emulated: None,
                 reports_emulation: false,
@@ -246,7 +256,7 @@ pub(super) fn distinct_answers(
                     .emulation
                     .as_ref()
                     .and_then(|(major, minor)| emulation::parse_minor(major, minor));
-                Some(DistinctAnswer {
+                Some(ParsedVersionAnswer {
                     emulated: emulated.filter(|minor| *minor < version.minor()),
                     reports_emulation: emulated.is_some(),
                     version,
@@ -255,7 +265,7 @@ pub(super) fn distinct_answers(
             })
             .collect(),
     };
-    let key = |answer: &DistinctAnswer| {
+    let key = |answer: &ParsedVersionAnswer| {
         (
             answer.version.release(),
             answer.emulated,
@@ -273,7 +283,7 @@ pub(super) fn distinct_answers(
 }
 
 /// The highest minCompatibility minor in these answers.
-pub(super) fn min_compatibility(versions: &[VersionAnswer]) -> Option<Minor> {
+pub(super) fn highest_min_compatibility(versions: &[VersionAnswer]) -> Option<Minor> {
     versions
         .iter()
         .filter_map(|answer| answer.min_compatibility.as_ref())
@@ -281,8 +291,8 @@ pub(super) fn min_compatibility(versions: &[VersionAnswer]) -> Option<Minor> {
         .max()
 }
 
-/// The minors of the binaries that report a minCompatibility.
-pub(super) fn minors_reporting_compatibility(versions: &[VersionAnswer]) -> Vec<Minor> {
+/// The binary's minor in each answer of `/version` that reports a minCompatibility, sorted.
+pub(super) fn minors_that_report_min_compatibility(versions: &[VersionAnswer]) -> Vec<Minor> {
     let reporting = versions.iter().filter(|answer| {
         let reported = answer.min_compatibility.as_ref();
         reported.is_some_and(|(major, minor)| emulation::parse_minor(major, minor).is_some())
@@ -293,19 +303,22 @@ pub(super) fn minors_reporting_compatibility(versions: &[VersionAnswer]) -> Vec<
     minors
 }
 
-/// The minor that servers with the same binary emulate; if they differ, the oldest.
-fn reported_emulated_minor(version: Option<&Version>, answers: &[DistinctAnswer]) -> Option<Minor> {
-    let version = version?;
+/// The emulated minor in the answers of `/version` that have this `binary_version`; if they differ, the oldest.
+fn reported_emulated_minor(
+    binary_version: Option<&Version>,
+    answers: &[ParsedVersionAnswer],
+) -> Option<Minor> {
+    let version = binary_version?;
     answers
         .iter()
-        .filter(|answer| is_same_binary(version, &answer.version))
+        .filter(|answer| may_be_same_binary(version, &answer.version))
         .filter_map(|answer| answer.emulated)
         .min()
 }
 
 /// Whether two versions may be those of one binary. A version without a patch matches every patch of its minor.
-fn is_same_binary(a: &Version, b: &Version) -> bool {
-    Release::of_image(a).may_be(Release::of_image(b))
+fn may_be_same_binary(a: &Version, b: &Version) -> bool {
+    Release::of_image_tag(a).may_equal(Release::of_image_tag(b))
 }
 
 /// The components whose version a ClusterOperator of the same name reports.
@@ -317,7 +330,7 @@ pub(super) const OPERATORS: [Component; 3] = [
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct OperatorVersion {
-    /// The version in the entry with the operator's own name, if it is valid.
+    /// The version in the entry of `status.versions` that has the ClusterOperator's own name, if it can be parsed.
     pub(super) version: Option<Version>,
     /// Whether an upgrade is running. The version changes only at its end.
     pub(super) is_progressing: bool,
@@ -339,21 +352,25 @@ pub(super) fn operator_versions(operators: &[ObservedOperator]) -> BTreeMap<Comp
                 .iter()
                 .filter(|(name, _)| *name == operator.meta.name)
                 .filter_map(|(_, version)| version.parse().ok())
-                .min_by(compare_by_release),
+                .min_by(compare_by_numbers_then_text),
             is_progressing: operator.progressing,
         };
         // Collectors remove duplicate operators. If one remains, the older version is the safe choice.
         let known = versions.entry(component).or_insert_with(|| own.clone());
         known.is_progressing |= own.is_progressing;
         known.version = match (known.version.take(), own.version) {
-            (Some(a), Some(b)) => Some(if compare_by_release(&a, &b).is_le() { a } else { b }),
+            (Some(a), Some(b)) => Some(if compare_by_numbers_then_text(&a, &b).is_le() {
+                a
+            } else {
+                b
+            }),
             _ => None,
         };
     }
     versions
 }
 
-fn compare_by_release(a: &Version, b: &Version) -> Ordering {
+fn compare_by_numbers_then_text(a: &Version, b: &Version) -> Ordering {
     a.release().cmp(&b.release()).then_with(|| a.raw().cmp(b.raw()))
 }
 
@@ -377,7 +394,7 @@ mod tests {
             answer("v0.0.0-master+$Format", None),
             answer("", None),
         ];
-        let short: Vec<_> = distinct_answers(&seen, None)
+        let short: Vec<_> = distinct_version_answers(&seen, None)
             .into_iter()
             .map(|answer| (answer.version.raw().to_owned(), answer.emulated))
             .collect();
@@ -389,7 +406,7 @@ mod tests {
                 ("v1.37.0".to_owned(), Some(Minor::new(36))),
             ]
         );
-        let given = distinct_answers(&seen, Some("1.30.1"));
+        let given = distinct_version_answers(&seen, Some("1.30.1"));
         assert_eq!(given.len(), 1);
         assert_eq!(given[0].from, InstanceSource::Given);
     }

@@ -8,18 +8,18 @@ const FLAG: &str = "--emulated-version";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum EmulationFlag {
     /// There is no `--emulated-version`, so the component behaves as the version of its binary.
-    Nothing,
+    Absent,
     Minor(Minor),
-    /// A value that cannot be read here, such as an environment variable.
+    /// The flag has a value that is not a literal version, such as an environment variable.
     Unread,
 }
 
 impl EmulationFlag {
-    /// The minor, if it was read.
+    /// The minor that `--emulated-version` names; `None` if the flag is absent or its value cannot be read.
     pub(super) fn minor(self) -> Option<Minor> {
         match self {
             Self::Minor(minor) => Some(minor),
-            Self::Nothing | Self::Unread => None,
+            Self::Absent | Self::Unread => None,
         }
     }
 }
@@ -27,7 +27,7 @@ impl EmulationFlag {
 /// The emulated minor in the command and arguments of a component. The flag accepts `1.36` or `kube=1.36`, also in a
 /// comma-separated list with other components, in the same argument or the next one.
 pub(super) fn find_emulation_flag<'a>(mut words: impl Iterator<Item = &'a str>) -> EmulationFlag {
-    let mut asked = EmulationFlag::Nothing;
+    let mut asked = EmulationFlag::Absent;
     while let Some(word) = words.next() {
         let value = match word.strip_prefix(FLAG) {
             Some("") => words.next(),
@@ -36,13 +36,13 @@ pub(super) fn find_emulation_flag<'a>(mut words: impl Iterator<Item = &'a str>) 
         };
         // If the flag is given twice, the last one counts.
         if let Some(value) = value {
-            asked = parse_flag_value(value);
+            asked = parse_emulated_version_value(value);
         }
     }
     asked
 }
 
-fn parse_flag_value(value: &str) -> EmulationFlag {
+fn parse_emulated_version_value(value: &str) -> EmulationFlag {
     let mut versions = value
         .trim_matches(|c| matches!(c, '"' | '\''))
         .split(',')
@@ -54,7 +54,7 @@ fn parse_flag_value(value: &str) -> EmulationFlag {
         .filter(|version| !version.is_empty())
         .peekable();
     if versions.peek().is_none() {
-        return EmulationFlag::Nothing;
+        return EmulationFlag::Absent;
     }
     let minor = versions.find_map(|version| {
         let version = version.strip_prefix('v').unwrap_or(version);
@@ -84,7 +84,7 @@ mod tests {
             arguments: arguments.iter().map(|a| (*a).to_owned()).collect(),
             ..ObservedContainer::default()
         };
-        find_emulation_flag(container.words())
+        find_emulation_flag(container.argument_words())
     }
 
     #[test]
@@ -124,7 +124,7 @@ mod tests {
         ] {
             assert_eq!(
                 flag_in_arguments(arguments),
-                EmulationFlag::Nothing,
+                EmulationFlag::Absent,
                 "{arguments:?}"
             );
         }

@@ -2,18 +2,18 @@
 //! upgraded together with the kube-apiserver: both are in one binary, or each upgrade replaces the machine.
 
 use crate::inventory::machine::Machine;
-use crate::inventory::node::{Binding, BindingKind, Kubelet, Node, VirtualNode};
+use crate::inventory::node::{ApiserverBinding, BindingKind, Kubelet, Node, VirtualNode};
 use crate::inventory::observed::{ObservedNode, non_empty};
 use crate::inventory::version::Version;
 use crate::inventory::{labels, platform, pool};
 use crate::platforms::{eks, kops, openshift};
 
 /// Turns a Node object into a node of the inventory, still without its kube-proxies.
-pub(super) fn node_from_object(seen: ObservedNode, pool_label: Option<&str>) -> Node {
-    let meta = &seen.meta;
+pub(super) fn node_from_object(object: ObservedNode, pool_label_key: Option<&str>) -> Node {
+    let meta = &object.meta;
     let label = |key: &str| non_empty(meta.label(key));
-    let raw = non_empty(seen.kubelet_version.as_deref());
-    let mut aliases: Vec<String> = [label(labels::HOSTNAME), non_empty(seen.hostname.as_deref())]
+    let raw = non_empty(object.kubelet_version.as_deref());
+    let mut aliases: Vec<String> = [label(labels::HOSTNAME), non_empty(object.hostname.as_deref())]
         .into_iter()
         .flatten()
         .filter(|alias| *alias != meta.name)
@@ -21,18 +21,18 @@ pub(super) fn node_from_object(seen: ObservedNode, pool_label: Option<&str>) -> 
         .collect();
     aliases.sort();
     aliases.dedup();
-    let (pool, pool_source) = pool::pool(meta, pool_label).unzip();
+    let (pool, pool_source) = pool::pool(meta, pool_label_key).unzip();
     let version: Option<Version> = raw.and_then(|raw| raw.parse().ok());
     let mut node = Node {
-        machine: Machine::of(&seen, version.as_ref().map(Version::minor)),
+        machine: Machine::from_node_object(&object, version.as_ref().map(Version::minor)),
         name: meta.name.clone(),
         pool,
         pool_source,
         roles: pool::roles(meta),
-        ready: non_empty(seen.ready.as_deref()).map(|status| status == "True"),
-        cordoned: seen.cordoned,
-        virtual_node: virtual_node(&seen),
-        os: non_empty(seen.os.as_deref())
+        ready: non_empty(object.ready.as_deref()).map(|status| status == "True"),
+        cordoned: object.cordoned,
+        virtual_node: virtual_node_kind(&object),
+        os: non_empty(object.os.as_deref())
             .or_else(|| labels::OS.into_iter().find_map(label))
             .map(str::to_owned),
         zone: labels::ZONES.into_iter().find_map(label).map(str::to_owned),
@@ -42,22 +42,23 @@ pub(super) fn node_from_object(seen: ObservedNode, pool_label: Option<&str>) -> 
             raw: raw.map(str::to_owned),
             version,
         },
-        runtime: non_empty(seen.runtime_version.as_deref()).map(str::to_owned),
+        runtime: non_empty(object.runtime_version.as_deref()).map(str::to_owned),
         ..Node::default()
     };
-    node.binding = why_kubelet_upgrades_with_apiserver(&node, &seen).map(|kind| Binding {
+    node.binding = why_kubelet_upgrades_with_apiserver(&node, &object).map(|kind| ApiserverBinding {
         kind,
         apiserver: None,
     });
-    node.labels = seen.meta.labels;
+    node.labels = object.meta.labels;
     node.labels.sort();
     node
 }
 
-/// Why a node is virtual, if it has the marker of a virtual node.
-pub(super) fn virtual_node(seen: &ObservedNode) -> Option<VirtualNode> {
-    let meta = &seen.meta;
-    let version = seen.kubelet_version.as_deref().unwrap_or_default();
+/// The kind of virtual node that this Node is, going by its labels, annotations, taints and version; `None` for a real
+/// one.
+pub(super) fn virtual_node_kind(node: &ObservedNode) -> Option<VirtualNode> {
+    let meta = &node.meta;
+    let version = node.kubelet_version.as_deref().unwrap_or_default();
     if meta.has_annotation(labels::KWOK) {
         Some(VirtualNode::Kwok)
     } else if meta.label(labels::LIQO).is_some() {
@@ -65,7 +66,10 @@ pub(super) fn virtual_node(seen: &ObservedNode) -> Option<VirtualNode> {
     } else if meta.label(labels::VCLUSTER).is_some() {
         Some(VirtualNode::Vcluster)
     } else if meta.label(labels::TYPE) == Some("virtual-kubelet")
-        || seen.taints.iter().any(|it| labels::is_virtual_taint(&it.key))
+        || node
+            .taints
+            .iter()
+            .any(|it| labels::is_virtual_node_taint(&it.key))
         || version.contains("-vk-")
     {
         Some(VirtualNode::VirtualKubelet)
@@ -83,19 +87,21 @@ fn has_major_version_2(version: &str) -> bool {
 /// Version suffixes of k3s and RKE2, whose servers run a kube-apiserver and a kubelet in one process.
 const ONE_PROCESS_SUFFIXES: [&str; 2] = ["+k3s", "+rke2r"];
 
-/// The Ready nodes whose kubelet has the version of a kube-apiserver, because one binary or snap contains both. Outside
-/// k3s and RKE2 this needs at least two such nodes; for a single one, `/version` is used.
-pub(super) fn embedded_apiservers(nodes: &[Node]) -> impl Iterator<Item = (&Node, &Version)> {
+/// The Ready nodes on which one binary or snap contains both kubelet and kube-apiserver, each with the version that the
+/// two share. Outside k3s and RKE2 this needs at least two such nodes; for a single one, `/version` is used.
+pub(super) fn nodes_with_bundled_apiserver(nodes: &[Node]) -> impl Iterator<Item = (&Node, &Version)> {
     let is_one_binary = |node: &&Node| node.binding.is_some_and(|it| it.kind == BindingKind::OneBinary);
     let are_several = nodes.iter().filter(is_one_binary).count() > 1;
     let embedding = nodes.iter().filter(is_one_binary);
     embedding
-        .filter(move |node| node.ready != Some(false) && (are_several || embeds_apiserver(node)))
+        .filter(move |node| {
+            node.ready != Some(false) && (are_several || is_k3s_or_rke2_control_plane_node(node))
+        })
         .filter_map(|node| Some((node, node.kubelet.version.as_ref()?)))
 }
 
 /// Whether the node is a server of k3s or RKE2 with a kube-apiserver; a dedicated etcd server has none.
-fn embeds_apiserver(node: &Node) -> bool {
+fn is_k3s_or_rke2_control_plane_node(node: &Node) -> bool {
     node.is_control_plane()
         && ONE_PROCESS_SUFFIXES
             .into_iter()
@@ -108,19 +114,20 @@ fn kubelet_version_contains(node: &Node, suffix: &str) -> bool {
 }
 
 /// Why the kubelet and the kube-apiserver of this node are upgraded together, if they are.
-pub(super) fn why_kubelet_upgrades_with_apiserver(node: &Node, seen: &ObservedNode) -> Option<BindingKind> {
-    let label = |key: &str| seen.meta.label(key);
+pub(super) fn why_kubelet_upgrades_with_apiserver(node: &Node, object: &ObservedNode) -> Option<BindingKind> {
+    let label = |key: &str| object.meta.label(key);
     if node.virtual_node.is_some() {
         None
-    } else if embeds_apiserver(node)
+    } else if is_k3s_or_rke2_control_plane_node(node)
         || label(labels::MICROK8S_CONTROL_PLANE).is_some()
         || label(labels::CANONICAL_ROLE) == Some("control-plane")
         || label(labels::K0S_ROLE) == Some("control-plane") && kubelet_version_contains(node, "+k0s")
     {
         Some(BindingKind::OneBinary)
-    } else if seen.meta.annotation(labels::OWNER_KIND) == Some("KubeadmControlPlane") {
+    } else if object.meta.annotation(labels::OWNER_KIND) == Some("KubeadmControlPlane") {
         Some(BindingKind::ClusterApiMachine)
-    } else if (label(kops::GROUP).or(label(kops::CONTROLLER)).is_some() || is_openshift(seen))
+    } else if (label(kops::GROUP).or(label(kops::CONTROLLER)).is_some()
+        || is_self_managed_openshift_node(object))
         && node.is_control_plane()
     {
         Some(BindingKind::KopsMachine)
@@ -129,31 +136,31 @@ pub(super) fn why_kubelet_upgrades_with_apiserver(node: &Node, seen: &ObservedNo
     }
 }
 
-/// Gives each node with a kube-apiserver the binding of Kubespray. The play with which Kubespray upgrades a
-/// kube-apiserver also upgrades the kubelet beside it.
-pub(super) fn bind_hosts_to_kubespray_play(nodes: &mut [Node]) {
+/// Records on each node with a kube-apiserver that its kubelet is upgraded together with it, because one Ansible play of
+/// Kubespray upgrades both.
+pub(super) fn tie_kubelets_to_apiservers_for_kubespray(nodes: &mut [Node]) {
     for node in nodes.iter_mut().filter(|node| node.has_apiserver) {
-        node.binding = Some(Binding {
+        node.binding = Some(ApiserverBinding {
             kind: BindingKind::KubesprayPlay,
             apiserver: None,
         });
     }
 }
 
-/// Whether OpenShift's operators update the node. On ROKS and with HyperShift the control plane runs elsewhere, and a
-/// role `master` means nothing.
-pub(super) fn is_openshift(seen: &ObservedNode) -> bool {
+/// Whether this is a node of an OpenShift cluster that runs its own control plane, so that OpenShift's operators update
+/// it. On ROKS and with HyperShift the control plane runs elsewhere, and a role `master` means nothing.
+pub(super) fn is_self_managed_openshift_node(node: &ObservedNode) -> bool {
     let hosted = [
         "ibm-cloud.kubernetes.io/worker-pool-name",
         "hypershift.openshift.io/nodePool",
     ];
-    let is_built_for_it = seen
+    let is_built_for_it = node
         .kubelet_version
         .as_deref()
         .is_some_and(platform::has_commit_hash);
-    let has_its_image = openshift::IMAGES.map(Some).contains(&seen.os_image.as_deref());
-    (seen.meta.label(labels::OPENSHIFT).is_some() || is_built_for_it || has_its_image)
-        && hosted.iter().all(|key| seen.meta.label(key).is_none())
+    let has_its_image = openshift::IMAGES.map(Some).contains(&node.os_image.as_deref());
+    (node.meta.label(labels::OPENSHIFT).is_some() || is_built_for_it || has_its_image)
+        && hosted.iter().all(|key| node.meta.label(key).is_none())
 }
 
 #[cfg(test)]
@@ -217,7 +224,7 @@ mod tests {
             ),
             (observed_node("eklet-subnet-x", "v2.5.21"), VirtualNode::Eklet),
         ] {
-            assert_eq!(virtual_node(&node), Some(want));
+            assert_eq!(virtual_node_kind(&node), Some(want));
         }
         for node in [
             observed_node("a", "v2.5.21"),
@@ -226,7 +233,7 @@ mod tests {
             observed_node("hollow-node-1", "v0.0.0-master+a34f1e483104b"),
             observed_node("fargate-ip-192-0-2-1", "v1.19.16-eks-6ae7ca2"),
         ] {
-            assert_eq!(virtual_node(&node), None, "{}", node.meta.name);
+            assert_eq!(virtual_node_kind(&node), None, "{}", node.meta.name);
         }
     }
 

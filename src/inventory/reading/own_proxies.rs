@@ -2,8 +2,8 @@
 
 use foldhash::HashSet;
 
-use crate::inventory::component::{Component, Outside};
-use crate::inventory::component_pod::Claim;
+use crate::inventory::component::{Component, DaemonSetOutsideKubeSystem};
+use crate::inventory::component_pod::ComponentInPod;
 use crate::inventory::observed::{ObservedNode, ObservedPod, non_empty};
 
 pub(super) struct KubeSystemProxies<'a> {
@@ -13,28 +13,33 @@ pub(super) struct KubeSystemProxies<'a> {
 }
 
 impl<'a> KubeSystemProxies<'a> {
-    pub(super) fn of(pods: &[(&'a ObservedPod, Claim<'a>)], listed: &[&ObservedNode]) -> Self {
+    pub(super) fn from_component_pods(
+        pods: &[(&'a ObservedPod, ComponentInPod<'a>)],
+        listed_nodes: &[&ObservedNode],
+    ) -> Self {
         let own = pods.iter().filter(|(pod, claim)| {
             claim.component == Component::KubeProxy
                 && !pod.has_ended()
-                && !is_of_daemon_set_in_other_namespace(pod)
+                && !is_of_daemon_set_outside_kube_system(pod)
         });
         let nodes: HashSet<&str> = own
             .filter_map(|(pod, _)| non_empty(pod.node.as_deref()))
             .collect();
         Self {
-            are_on_all_nodes: !listed.is_empty()
-                && listed.iter().all(|it| nodes.contains(it.meta.name.as_str())),
+            are_on_all_nodes: !listed_nodes.is_empty()
+                && listed_nodes
+                    .iter()
+                    .all(|it| nodes.contains(it.meta.name.as_str())),
             nodes,
         }
     }
 
     /// Whether kube-system has a kube-proxy on the node of this pod. A pod that names no node may run on any.
-    pub(super) fn has_one_on_node_of(&self, pod: &ObservedPod) -> bool {
+    pub(super) fn has_proxy_on_same_node_as(&self, pod: &ObservedPod) -> bool {
         non_empty(pod.node.as_deref()).map_or(self.are_on_all_nodes, |node| self.nodes.contains(node))
     }
 }
 
-pub(super) fn is_of_daemon_set_in_other_namespace(pod: &ObservedPod) -> bool {
-    Outside::of(&pod.meta, None).is_some()
+pub(super) fn is_of_daemon_set_outside_kube_system(pod: &ObservedPod) -> bool {
+    DaemonSetOutsideKubeSystem::owning_pod(&pod.meta, None).is_some()
 }

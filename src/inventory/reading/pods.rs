@@ -8,24 +8,24 @@ use std::rc::Rc;
 use foldhash::HashSet;
 
 use super::emulation::{self, EmulationFlag};
-use super::own_proxies::{KubeSystemProxies, is_of_daemon_set_in_other_namespace};
-use crate::inventory::cluster::{SetAside, WhySetAside};
-use crate::inventory::component::{Component, Outside};
-use crate::inventory::component_pod::Claim;
+use super::own_proxies::{KubeSystemProxies, is_of_daemon_set_outside_kube_system};
+use crate::inventory::cluster::{SetAsidePod, WhySetAside};
+use crate::inventory::component::{Component, DaemonSetOutsideKubeSystem};
+use crate::inventory::component_pod::ComponentInPod;
 use crate::inventory::gap::{UnreadPod, WhyUnread};
-use crate::inventory::health::Unwell;
-use crate::inventory::image::{Reference, Runs};
+use crate::inventory::health::UnhealthyContainer;
+use crate::inventory::image::{ImageContent, ImageReference};
 use crate::inventory::labels;
-use crate::inventory::node::{KubeProxy, ProxyUnit, Unread};
+use crate::inventory::node::{KubeProxy, ProxyUpgradeUnit, UnreadVersionEffect};
 use crate::inventory::observed::{Meta, ObservedContainer, ObservedNode, ObservedPod, non_empty};
 use crate::inventory::version::Version;
 
-/// A component in a pod that was not set aside, with the version that its image shows.
+/// A component in a pod whose version counts for the skew check, with the version that its image shows.
 #[derive(Debug)]
-pub(super) struct CountedPod<'a> {
+pub(super) struct JudgedComponentPod<'a> {
     pub(super) pod: &'a ObservedPod,
-    pub(super) claim: Claim<'a>,
-    /// The version, or why it is unread.
+    pub(super) claim: ComponentInPod<'a>,
+    /// The component's version, or why it could not be read.
     pub(super) version: Result<Version, WhyUnread>,
     /// Whether the component's image has the version numbers of Kubernetes.
     pub(super) is_kubernetes: bool,
@@ -33,8 +33,8 @@ pub(super) struct CountedPod<'a> {
     starting: Option<Version>,
 }
 
-impl CountedPod<'_> {
-    pub(super) fn node(&self) -> Option<&str> {
+impl JudgedComponentPod<'_> {
+    pub(super) fn node_name(&self) -> Option<&str> {
         non_empty(self.pod.node.as_deref())
     }
 
@@ -49,97 +49,105 @@ impl CountedPod<'_> {
     }
 
     /// The emulated version in the arguments of the component's container.
-    pub(super) fn emulation(&self) -> EmulationFlag {
+    pub(super) fn emulated_version_flag(&self) -> EmulationFlag {
         match (self.claim.component, self.claim.container) {
-            (Component::KubeProxy, _) | (_, None) => EmulationFlag::Nothing,
-            (_, Some(container)) => emulation::find_emulation_flag(container.words()),
+            (Component::KubeProxy, _) | (_, None) => EmulationFlag::Absent,
+            (_, Some(container)) => emulation::find_emulation_flag(container.argument_words()),
         }
     }
 
-    /// The pod with its unread version; `None` if the version is read, or is not one of Kubernetes.
-    pub(super) fn unread_pod(&self) -> Option<UnreadPod> {
+    /// Describes the pod as one whose version or emulated minor could not be read; `None` if both are known, or if its
+    /// image does not use the version numbers of Kubernetes.
+    pub(super) fn as_unread_if_version_unknown(&self) -> Option<UnreadPod> {
         let why = match self.version {
             _ if !self.is_kubernetes => return None,
             Err(why) => why,
-            Ok(_) if self.emulation() == EmulationFlag::Unread => WhyUnread::Emulation,
+            Ok(_) if self.emulated_version_flag() == EmulationFlag::Unread => WhyUnread::Emulation,
             Ok(_) => return None,
         };
-        Some(unread_pod(self.pod, &self.claim, why))
+        Some(describe_pod_with_unknown_version(self.pod, &self.claim, why))
     }
 
-    /// The pod with its unread emulation, if its version is known from another source.
+    /// Describes the pod as one whose emulated minor could not be read; `None` if it could. This is for a pod whose
+    /// binary version is known from another source.
     pub(super) fn as_unread_if_emulation_unknown(&self) -> Option<UnreadPod> {
-        (self.emulation() == EmulationFlag::Unread)
-            .then(|| unread_pod(self.pod, &self.claim, WhyUnread::Emulation))
+        (self.emulated_version_flag() == EmulationFlag::Unread)
+            .then(|| describe_pod_with_unknown_version(self.pod, &self.claim, WhyUnread::Emulation))
     }
 
-    pub(super) fn kube_proxy(&self) -> KubeProxy {
+    pub(super) fn to_kube_proxy(&self) -> KubeProxy {
         KubeProxy {
             pod: self.pod.meta.name.clone(),
-            node: self.node().map(str::to_owned),
+            node: self.node_name().map(str::to_owned),
             version: self.version.as_ref().ok().cloned(),
-            unread: self.unread_pod().map(|unread| {
+            unread: self.as_unread_if_version_unknown().map(|unread| {
                 if unread.required {
-                    Unread::Required
+                    UnreadVersionEffect::Required
                 } else {
-                    Unread::Optional
+                    UnreadVersionEffect::Optional
                 }
             }),
             starting: self.starting.clone(),
             image: self.image().map(str::to_owned),
             unit: match &self.pod.meta.owner {
-                _ if is_static(&self.pod.meta) => ProxyUnit::Static,
-                _ if let Some(own) = Outside::of(&self.pod.meta, None) => ProxyUnit::Outside(own),
-                Some(owner) => ProxyUnit::Workload(owner.clone()),
-                None => ProxyUnit::Lone,
+                _ if is_static_pod(&self.pod.meta) => ProxyUpgradeUnit::Static,
+                _ if let Some(own) = DaemonSetOutsideKubeSystem::owning_pod(&self.pod.meta, None) => {
+                    ProxyUpgradeUnit::Outside(own)
+                }
+                Some(owner) => ProxyUpgradeUnit::Workload(owner.clone()),
+                None => ProxyUpgradeUnit::Lone,
             },
         }
     }
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Pods<'a> {
-    pub(super) counting: Vec<CountedPod<'a>>,
-    /// The component pods that are not judged, with the reason.
-    pub(super) set_aside: Vec<SetAside>,
-    /// kube-proxies that have ended. Some nodes may have no other.
+pub(super) struct ClassifiedPods<'a> {
+    pub(super) counting: Vec<JudgedComponentPod<'a>>,
+    /// The component pods whose version does not count, such as ended ones, with the reason.
+    pub(super) set_aside: Vec<SetAsidePod>,
+    /// The kube-proxy pods that have ended. They matter on a node that has no other kube-proxy.
     pub(super) ended_proxies: Vec<UnreadPod>,
 }
 
-/// Divides the component pods into those that are judged and those that are set aside.
-pub(super) fn classify_pods<'a>(
-    claimed: &[(&'a ObservedPod, Claim<'a>)],
-    digests: &Digests<'_>,
+/// Divides the component pods into those whose version counts for the skew check, and those that are set aside with a
+/// reason, such as ended ones.
+pub(super) fn split_into_checked_and_ignored_pods<'a>(
+    component_pods: &[(&'a ObservedPod, ComponentInPod<'a>)],
+    digests: &ImageTagsByDigest<'_>,
     virtual_nodes: &BTreeSet<&str>,
-    operators: &BTreeSet<Component>,
-    own_proxies: &LazyCell<KubeSystemProxies<'a>, impl FnOnce() -> KubeSystemProxies<'a>>,
-) -> Pods<'a> {
-    let mut pods = Pods::default();
-    let mut alive = Vec::with_capacity(claimed.len());
-    for &(pod, claim) in claimed {
-        let state = RunState::of(pod, claim.container);
+    components_reported_by_operators: &BTreeSet<Component>,
+    kube_system_proxies: &LazyCell<KubeSystemProxies<'a>, impl FnOnce() -> KubeSystemProxies<'a>>,
+) -> ClassifiedPods<'a> {
+    let mut pods = ClassifiedPods::default();
+    let mut alive = Vec::with_capacity(component_pods.len());
+    for &(pod, claim) in component_pods {
+        let state = RunState::of_container(pod, claim.container);
         let is_virtual = non_empty(pod.node.as_deref()).is_some_and(|node| virtual_nodes.contains(node));
         let why = if is_virtual {
             Some(WhySetAside::OnVirtualNode)
         } else if claim.component == Component::KubeProxy
-            && is_of_daemon_set_in_other_namespace(pod)
-            && own_proxies.has_one_on_node_of(pod)
+            && is_of_daemon_set_outside_kube_system(pod)
+            && kube_system_proxies.has_proxy_on_same_node_as(pod)
         {
             Some(WhySetAside::SecondProxy)
         } else if state == RunState::Ended {
             if claim.component == Component::KubeProxy {
-                pods.ended_proxies.push(unread_pod(pod, &claim, WhyUnread::Ended));
+                pods.ended_proxies
+                    .push(describe_pod_with_unknown_version(pod, &claim, WhyUnread::Ended));
             }
             Some(WhySetAside::Ended)
         } else if state == RunState::Unscheduled {
             Some(WhySetAside::Unscheduled)
-        } else if is_in_openshift_namespace(pod) && operators.contains(&claim.component) {
+        } else if is_in_openshift_namespace(pod)
+            && components_reported_by_operators.contains(&claim.component)
+        {
             Some(WhySetAside::OperatorReports)
         } else {
             None
         };
         match why {
-            Some(why) => pods.set_aside.push(set_aside_entry(pod, &claim, why)),
+            Some(why) => pods.set_aside.push(describe_ignored_pod(pod, &claim, why)),
             None => alive.push((pod, claim, state)),
         }
     }
@@ -158,83 +166,88 @@ pub(super) fn classify_pods<'a>(
         let is_replaced = |node| replaced.contains(&(claim.component, node));
         if pod.meta.deleting && non_empty(pod.node.as_deref()).is_some_and(is_replaced) {
             pods.set_aside
-                .push(set_aside_entry(pod, &claim, WhySetAside::Replaced));
+                .push(describe_ignored_pod(pod, &claim, WhySetAside::Replaced));
         } else {
-            pods.counting.push(read_counted_pod(pod, claim, state, digests));
+            pods.counting
+                .push(read_version_of_component_pod(pod, claim, state, digests));
         }
     }
     pods
 }
 
-fn read_counted_pod<'a>(
+fn read_version_of_component_pod<'a>(
     pod: &'a ObservedPod,
-    claim: Claim<'a>,
+    component_in_pod: ComponentInPod<'a>,
     state: RunState,
-    digests: &Digests<'_>,
-) -> CountedPod<'a> {
-    let reference = Reference::parse(container_image(&claim).unwrap_or_default());
-    let cannot_pull = claim
+    digests: &ImageTagsByDigest<'_>,
+) -> JudgedComponentPod<'a> {
+    let reference = ImageReference::parse(container_image(&component_in_pod).unwrap_or_default());
+    let cannot_pull = component_in_pod
         .container
-        .and_then(|it| Unwell::of(pod, it))
-        .is_some_and(|it| it.cannot_pull());
+        .and_then(|it| UnhealthyContainer::from_status_if_unhealthy(pod, it))
+        .is_some_and(|it| it.cannot_pull_image());
     let is_starting = state == RunState::NeverRun && !pod.meta.deleting && !cannot_pull;
-    CountedPod {
+    JudgedComponentPod {
         pod,
-        claim,
+        claim: component_in_pod,
         starting: is_starting
-            .then(|| container_version(pod, &claim, digests).ok())
+            .then(|| container_version(pod, &component_in_pod, digests).ok())
             .flatten(),
         version: if state == RunState::NeverRun {
             Err(WhyUnread::NeverRan)
         } else {
-            container_version(pod, &claim, digests)
+            container_version(pod, &component_in_pod, digests)
         },
-        is_kubernetes: reference.is_numbered_as_kubernetes(claim.component),
+        is_kubernetes: reference.is_tagged_with_kubernetes_versions(component_in_pod.component),
     }
 }
 
-/// The version of the component's container, or why it is unread.
+/// The version of the component's container, from its image's tag or digest, or why that could not be read.
 fn container_version(
     pod: &ObservedPod,
-    claim: &Claim<'_>,
-    digests: &Digests<'_>,
+    component_in_pod: &ComponentInPod<'_>,
+    digests: &ImageTagsByDigest<'_>,
 ) -> Result<Version, WhyUnread> {
-    let container = claim.container.ok_or(WhyUnread::NoImage)?;
+    let container = component_in_pod.container.ok_or(WhyUnread::NoImage)?;
     let text = non_empty(container.image.as_deref()).ok_or(WhyUnread::NoImage)?;
-    let reference = Reference::parse(text);
+    let reference = ImageReference::parse(text);
     let mut statuses = (pod.statuses.iter().flatten()).filter(|status| status.name == container.name);
-    if claim.is_named
+    if component_in_pod.is_named
         && let Some(version) = reference.version()
     {
         // If a reference has a digest, the runtime ignores its tag. The container's status and the Nodes show the tag
         // that belongs to the digest.
         let running = statuses
             .find(|status| status.running && reference.digest.is_some())
-            .and_then(|status| Some(Reference::parse(status.image.as_deref()?)))
-            .filter(|image| image.may_run(claim.component))
+            .and_then(|status| Some(ImageReference::parse(status.image.as_deref()?)))
+            .filter(|image| image.may_run(component_in_pod.component))
             .and_then(|image| image.version());
         let listed = (reference.digest.into_iter())
-            .flat_map(|digest| digests.versions_in_tags(digest, claim.component));
-        return Ok(version_overriding_tag(&version, running.as_ref(), listed.collect()).unwrap_or(version));
+            .flat_map(|digest| digests.versions_in_tags(digest, component_in_pod.component));
+        return Ok(
+            digest_version_if_tag_disagrees(&version, running.as_ref(), listed.collect()).unwrap_or(version),
+        );
     }
     // If the spec has no digest, the runtime reports the one that it pulled.
-    let pulled = statuses.filter_map(|status| Reference::parse(status.image_id.as_deref()?).digest);
+    let pulled = statuses.filter_map(|status| ImageReference::parse(status.image_id.as_deref()?).digest);
     reference
         .digest
         .into_iter()
         .chain(pulled)
-        .find_map(|digest| digests.version_of(digest, claim.component))
-        .ok_or(match (claim.is_named, reference.tag, reference.digest) {
-            (_, None, Some(_)) => WhyUnread::ByDigest,
-            (false, _, _) => WhyUnread::OtherName,
-            (true, None, None) => WhyUnread::NoTag,
-            (true, Some(_), _) => WhyUnread::NotAVersion,
-        })
+        .find_map(|digest| digests.version_if_all_tags_agree(digest, component_in_pod.component))
+        .ok_or(
+            match (component_in_pod.is_named, reference.tag, reference.digest) {
+                (_, None, Some(_)) => WhyUnread::ByDigest,
+                (false, _, _) => WhyUnread::OtherName,
+                (true, None, None) => WhyUnread::NoTag,
+                (true, Some(_), _) => WhyUnread::NotAVersion,
+            },
+        )
 }
 
-/// The version that overrides the tag of an image that is also pinned by digest: that of the running container, or the
-/// oldest of `digest_versions`, which the Nodes list for the digest.
-fn version_overriding_tag(
+/// The real version of an image that has both a tag and a digest, if it differs from `tag_version`. It is that of the
+/// running container, or the oldest of `digest_versions`, which the Nodes list for the digest.
+fn digest_version_if_tag_disagrees(
     tag_version: &Version,
     running_version: Option<&Version>,
     mut digest_versions: Vec<&Version>,
@@ -260,36 +273,44 @@ fn version_overriding_tag(
         .cloned()
 }
 
-fn container_image<'a>(claim: &Claim<'a>) -> Option<&'a str> {
-    non_empty(claim.container?.image.as_deref())
+fn container_image<'a>(component_in_pod: &ComponentInPod<'a>) -> Option<&'a str> {
+    non_empty(component_in_pod.container?.image.as_deref())
 }
 
-fn unread_pod(pod: &ObservedPod, claim: &Claim<'_>, why: WhyUnread) -> UnreadPod {
-    let is_optional = match claim.component {
+fn describe_pod_with_unknown_version(
+    pod: &ObservedPod,
+    component_in_pod: &ComponentInPod<'_>,
+    why: WhyUnread,
+) -> UnreadPod {
+    let is_optional = match component_in_pod.component {
         Component::CloudControllerManager => true,
         Component::KubeProxy => match why {
             WhyUnread::NeverRan | WhyUnread::Ended => true,
             WhyUnread::NoImage => false,
             // A vendor's image of another name never shows a version.
-            _ => !claim.is_named,
+            _ => !component_in_pod.is_named,
         },
         _ => false,
     };
     UnreadPod {
-        component: claim.component,
+        component: component_in_pod.component,
         namespace: non_empty(pod.meta.namespace.as_deref()).map(str::to_owned),
         pod: pod.meta.name.clone(),
         node: non_empty(pod.node.as_deref()).map(str::to_owned),
-        container: claim.container.map(|container| container.name.clone()),
-        image: container_image(claim).map(str::to_owned),
+        container: component_in_pod.container.map(|container| container.name.clone()),
+        image: container_image(component_in_pod).map(str::to_owned),
         why,
         required: !is_optional,
     }
 }
 
-fn set_aside_entry(pod: &ObservedPod, claim: &Claim<'_>, why: WhySetAside) -> SetAside {
-    SetAside {
-        component: claim.component,
+fn describe_ignored_pod(
+    pod: &ObservedPod,
+    component_in_pod: &ComponentInPod<'_>,
+    why: WhySetAside,
+) -> SetAsidePod {
+    SetAsidePod {
+        component: component_in_pod.component,
         pod: match non_empty(pod.meta.namespace.as_deref()) {
             Some(namespace) => format!("{namespace}/{}", pod.meta.name),
             None => pod.meta.name.clone(),
@@ -306,7 +327,7 @@ fn is_in_openshift_namespace(pod: &ObservedPod) -> bool {
         .is_some_and(|namespace| namespace.starts_with("openshift-"))
 }
 
-/// The state of a container, by the status of its pod.
+/// Whether a component's container has run, going by the status of its pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum RunState {
     /// The pod's phase is Failed or Succeeded. An evicted pod keeps its node and image.
@@ -320,8 +341,9 @@ pub(super) enum RunState {
 }
 
 impl RunState {
-    /// The state of this container of the pod.
-    pub(super) fn of(pod: &ObservedPod, container: Option<&ObservedContainer>) -> Self {
+    /// Whether this container has run, going by the status of its pod. Without a container, only the pod's phase and node
+    /// decide.
+    pub(super) fn of_container(pod: &ObservedPod, container: Option<&ObservedContainer>) -> Self {
         if pod.has_ended() {
             return Self::Ended;
         }
@@ -349,7 +371,7 @@ impl RunState {
 }
 
 /// Whether this is a static pod, which is upgraded together with its node.
-fn is_static(meta: &Meta) -> bool {
+fn is_static_pod(meta: &Meta) -> bool {
     meta.has_annotation(labels::MIRROR)
         || meta.owner.as_ref().is_some_and(|owner| owner.kind == "Node")
         || meta
@@ -358,22 +380,22 @@ fn is_static(meta: &Meta) -> bool {
             .any(|(key, value)| key == labels::CONFIG_SOURCE && matches!(value.as_str(), "file" | "http"))
 }
 
-/// The versions in the tags of an image, each with what an image of that name runs.
-type Tags = Rc<[(Runs, Version)]>;
+/// The version in each tag of one image, with the component that an image of that name runs.
+type ImageTagVersions = Rc<[(ImageContent, Version)]>;
 
-/// The digests in the image lists of all nodes.
+/// The tags that belong to each image digest, from the image lists of all Nodes.
 #[derive(Debug, Default)]
-pub(super) struct Digests<'a> {
-    by_digest: BTreeMap<&'a str, Vec<Tags>>,
+pub(super) struct ImageTagsByDigest<'a> {
+    by_digest: BTreeMap<&'a str, Vec<ImageTagVersions>>,
 }
 
-impl<'a> Digests<'a> {
-    pub(super) fn of(nodes: &'a [ObservedNode]) -> Self {
-        let mut by_digest: BTreeMap<&str, Vec<Tags>> = BTreeMap::new();
+impl<'a> ImageTagsByDigest<'a> {
+    pub(super) fn from_node_image_lists(nodes: &'a [ObservedNode]) -> Self {
+        let mut by_digest: BTreeMap<&str, Vec<ImageTagVersions>> = BTreeMap::new();
         let images: BTreeSet<&Vec<String>> = nodes.iter().flat_map(|node| &node.images).collect();
         for image in images {
-            let references = || image.iter().map(|name| Reference::parse(name));
-            let tags: Tags = references()
+            let references = || image.iter().map(|name| ImageReference::parse(name));
+            let tags: ImageTagVersions = references()
                 .filter_map(|it| it.runs().zip(it.version()))
                 .collect();
             let digests: BTreeSet<&str> = references().filter_map(|it| it.digest).collect();
@@ -392,12 +414,14 @@ impl<'a> Digests<'a> {
     ) -> impl Iterator<Item = &Version> + use<'_> {
         let images = self.by_digest.get(digest).into_iter().flatten();
         (images.flat_map(|tags| tags.iter()))
-            .filter(move |(runs, _)| [Runs::One(component), Runs::Shared].contains(runs))
+            .filter(move |(runs, _)| {
+                [ImageContent::One(component), ImageContent::AllComponents].contains(runs)
+            })
             .map(|(_, version)| version)
     }
 
     /// The version of `component` for a digest, if all its tags name the same release.
-    pub(super) fn version_of(&self, digest: &str, component: Component) -> Option<Version> {
+    pub(super) fn version_if_all_tags_agree(&self, digest: &str, component: Component) -> Option<Version> {
         let mut tags = self.versions_in_tags(digest, component);
         let first = self
             .versions_in_tags(digest, component)
@@ -422,8 +446,8 @@ mod tests {
     }
 
     fn proxy_version_of_digest(nodes: &[ObservedNode], digest: &str) -> Option<String> {
-        Digests::of(nodes)
-            .version_of(digest, Component::KubeProxy)
+        ImageTagsByDigest::from_node_image_lists(nodes)
+            .version_if_all_tags_agree(digest, Component::KubeProxy)
             .map(|version| version.raw().to_owned())
     }
 

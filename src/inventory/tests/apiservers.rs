@@ -2,7 +2,7 @@
 
 use super::build::*;
 use crate::inventory::component::Component;
-use crate::inventory::gap::{Counted, Gap, GapReason};
+use crate::inventory::gap::{ApiserverCountSource, Gap, GapReason};
 use crate::inventory::labels::HOSTNAME;
 use crate::inventory::observed::{Connections, Listing, Observed, ObservedNode, Origin};
 use crate::inventory::read_gap::{Resource, Sample};
@@ -25,7 +25,7 @@ fn kubeadm_cluster(tags: &[&str]) -> Observed {
 }
 
 /// The gap for fewer kube-apiservers than have a live Lease.
-fn fewer_apiservers_gap(live: usize, seen: usize, counted: Counted) -> Gap {
+fn fewer_apiservers_gap(live: usize, seen: usize, counted: ApiserverCountSource) -> Gap {
     Gap::new(false, GapReason::FewerApiservers { live, seen, counted })
 }
 
@@ -80,7 +80,10 @@ fn fewer_answers_or_pods_than_live_leases_is_an_optional_gap() {
         answered: 2,
     });
     let answers = inventory(observed.clone());
-    assert_eq!(answers.gaps, [fewer_apiservers_gap(3, 2, Counted::Answers)]);
+    assert_eq!(
+        answers.gaps,
+        [fewer_apiservers_gap(3, 2, ApiserverCountSource::Answers)]
+    );
 
     observed.connections = None;
     observed.origin = Origin::Files;
@@ -92,7 +95,7 @@ fn fewer_answers_or_pods_than_live_leases_is_an_optional_gap() {
     };
     assert_eq!(
         inventory(observed).gaps,
-        [fewer_apiservers_gap(3, 1, Counted::Input)],
+        [fewer_apiservers_gap(3, 1, ApiserverCountSource::Input)],
         "a dump holds one answer"
     );
 
@@ -101,7 +104,10 @@ fn fewer_answers_or_pods_than_live_leases_is_an_optional_gap() {
         items.push(node("lost-its-pod", "v1.36.2").role("control-plane"));
     }
     pods.leases = leases(2);
-    assert_eq!(inventory(pods).gaps, [fewer_apiservers_gap(2, 1, Counted::Pods)]);
+    assert_eq!(
+        inventory(pods).gaps,
+        [fewer_apiservers_gap(2, 1, ApiserverCountSource::Pods)]
+    );
 
     let mut joined = kubeadm_cluster(&["v1.36.2"]);
     if let Listing::Read { items, .. } = &mut joined.nodes {
@@ -122,7 +128,7 @@ fn an_apiserver_with_neither_pod_nor_node_is_a_required_gap() {
     let inventory = inventory(observed);
     let gap = Gap {
         required: true,
-        ..fewer_apiservers_gap(3, 2, Counted::PodsAndNodes)
+        ..fewer_apiservers_gap(3, 2, ApiserverCountSource::PodsAndNodes)
     };
     assert_eq!(inventory.gaps, [gap]);
 }

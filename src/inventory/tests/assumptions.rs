@@ -4,7 +4,7 @@ use std::assert_matches;
 
 use super::build::*;
 use crate::inventory::Inventory;
-use crate::inventory::assumption::{AssumeError, Assumed, Assumption, assume, exclude};
+use crate::inventory::assumption::{AssumeError, Assumed, Assumption, assume, exclude_nodes};
 use crate::inventory::component::Component;
 use crate::inventory::gap::Gap;
 use crate::inventory::observed::{Listing, Observed};
@@ -37,7 +37,7 @@ fn with_assumptions(inventory: Inventory, texts: &[&str]) -> Result<(Inventory, 
 
 fn with_exclusions(inventory: Inventory, texts: &[&str]) -> Result<Inventory, AssumeError> {
     let selectors: Vec<NodeSelector> = texts.iter().map(|text| text.parse().unwrap()).collect();
-    exclude(inventory, &selectors, |_| false).map(|(inventory, _)| inventory)
+    exclude_nodes(inventory, &selectors, |_| false).map(|(inventory, _)| inventory)
 }
 
 fn kubelet_minor(inventory: &Inventory, name: &str) -> Option<u16> {
@@ -263,7 +263,7 @@ fn nothing_assumed_changes_nothing() {
     let (after, assumed) = with_assumptions(before.clone(), &[]).unwrap();
     assert_eq!(format!("{before:?}"), format!("{after:?}"));
     assert_eq!(assumed, []);
-    let (named, _) = exclude(before.clone(), &[], |_| false).unwrap();
+    let (named, _) = exclude_nodes(before.clone(), &[], |_| false).unwrap();
     assert_eq!(format!("{before:?}"), format!("{named:?}"));
 }
 

@@ -6,7 +6,7 @@ use proptest::sample::select;
 
 use super::build::*;
 use crate::inventory::component::Component;
-use crate::inventory::component_pod::may_be_component;
+use crate::inventory::component_pod::may_be_component_pod;
 use crate::inventory::gap::Gap;
 use crate::inventory::observed::{
     ContainerStatus, Cut, Listing, Meta, Observed, ObservedContainer, ObservedLease, ObservedNode,
@@ -324,7 +324,7 @@ fn is_kept(pod: &ObservedPod, hosted: Option<&str>) -> bool {
         .iter()
         .filter_map(|container| container.image.as_deref());
     let namespace = pod.meta.namespace.as_deref().filter(|name| !name.is_empty());
-    may_be_component(namespace, &pod.meta.name, &pod.meta.labels, images, hosted)
+    may_be_component_pod(namespace, &pod.meta.name, &pod.meta.labels, images, hosted)
 }
 
 fn listing<T: Clone + std::fmt::Debug + 'static>(

@@ -3,7 +3,7 @@
 use super::build::*;
 use super::pods::one_proxy;
 use crate::inventory::observed::{ContainerStatus, Owner};
-use crate::inventory::{ProxyUnit, WhySetAside};
+use crate::inventory::{ProxyUpgradeUnit, WhySetAside};
 
 #[test]
 fn two_live_kube_proxies_on_a_node_are_both_there() {
@@ -135,20 +135,20 @@ fn a_kube_proxy_moves_with_what_owns_it() {
     let image = "x/kube-proxy:v1.36.0";
     assert_eq!(
         unit(proxy("p", "a", image)),
-        ProxyUnit::Workload(Owner::new("DaemonSet", "kube-proxy"))
+        ProxyUpgradeUnit::Workload(Owner::new("DaemonSet", "kube-proxy"))
     );
     assert_eq!(
         unit(proxy("p", "a", image).owned_by("Node", "a")),
-        ProxyUnit::Static
+        ProxyUpgradeUnit::Static
     );
     let mut mirror = proxy("p", "a", image);
     mirror.meta.owner = None;
-    assert_eq!(unit(mirror.clone()), ProxyUnit::Lone);
+    assert_eq!(unit(mirror.clone()), ProxyUpgradeUnit::Lone);
     mirror
         .meta
         .annotations
         .push(("kubernetes.io/config.mirror".to_owned(), "0".to_owned()));
-    assert_eq!(unit(mirror), ProxyUnit::Static);
+    assert_eq!(unit(mirror), ProxyUpgradeUnit::Static);
 }
 
 #[test]

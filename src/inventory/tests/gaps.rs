@@ -4,7 +4,7 @@ use super::build::*;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason, WhyUnread};
 use crate::inventory::observed::{Listing, ObservedPod};
-use crate::inventory::{Inventory, Unread};
+use crate::inventory::{Inventory, UnreadVersionEffect};
 
 fn kubeadm_with(pods: Vec<ObservedPod>) -> Inventory {
     let control_plane = [
@@ -51,7 +51,10 @@ fn an_image_named_like_the_component_must_tell_its_version() {
         assert!(gap.partial);
         assert_eq!(gap.component(), Some(Component::KubeProxy));
         assert_eq!(gap.objects(), ["pod/kube-system/p"]);
-        assert_eq!(named(&inventory, "a").proxies[0].unread, Some(Unread::Required));
+        assert_eq!(
+            named(&inventory, "a").proxies[0].unread,
+            Some(UnreadVersionEffect::Required)
+        );
     }
 }
 
@@ -74,7 +77,10 @@ fn a_kube_proxy_on_a_vendors_image_is_said_and_weighs_nothing() {
         unread_reasons(gap),
         [WhyUnread::ByDigest, WhyUnread::ByDigest, WhyUnread::OtherName]
     );
-    assert_eq!(named(&inventory, "a").proxies[0].unread, Some(Unread::Optional));
+    assert_eq!(
+        named(&inventory, "a").proxies[0].unread,
+        Some(UnreadVersionEffect::Optional)
+    );
     assert_eq!(named(&inventory, "a").proxies[0].version, None);
 }
 

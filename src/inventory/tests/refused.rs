@@ -201,7 +201,7 @@ fn a_cut_list_and_broken_objects_weigh_as_their_list_does() {
             (false, Resource::Leases, objects(&["lease/l"])),
         ]
     );
-    assert!(inventory.may_have_unread(Resource::Nodes) && inventory.may_have_unread(Resource::Pods));
+    assert!(inventory.may_lack_objects_of(Resource::Nodes) && inventory.may_lack_objects_of(Resource::Pods));
 }
 
 #[test]

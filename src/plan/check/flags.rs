@@ -10,14 +10,14 @@ const BEHIND: u8 = 0b001;
 const NEWER: u8 = 0b010;
 const APART: u8 = 0b100;
 
-/// The policy applied to the kube-apiserver versions of one state of the replay.
-pub(super) struct Skew<'a> {
+/// Finds the skew rules that a component breaks, given the kube-apiserver versions at one point of a plan.
+pub(super) struct SkewChecker<'a> {
     policy: &'a Policy,
     apiservers: Apiservers,
     min_compatibility: Option<Minor>,
 }
 
-impl<'a> Skew<'a> {
+impl<'a> SkewChecker<'a> {
     pub(super) fn new(policy: &'a Policy, apiservers: Apiservers, min_compatibility: Option<Minor>) -> Self {
         Self {
             policy,
@@ -26,19 +26,27 @@ impl<'a> Skew<'a> {
         }
     }
 
-    /// The bits of the rules that `component` breaks if it runs the minor `component_minor`.
+    /// The skew rules that `component` breaks if it runs `component_minor`, as bits: too far behind kube-apiserver, or
+    /// newer than it.
     pub(super) fn broken_rule_bits(&self, component: Component, component_minor: Minor) -> u8 {
         let Apiservers { lo, hi } = self.apiservers;
         let is_behind = self
             .policy
             .is_behind_today(component, component_minor, hi, self.min_compatibility);
         (u8::from(is_behind) * BEHIND)
-            | (u8::from(self.policy.is_newer(component, component_minor, lo)) * NEWER)
+            | (u8::from(
+                self.policy
+                    .is_too_new_for_apiserver(component, component_minor, lo),
+            ) * NEWER)
     }
 
-    /// The bit of the pair rule if a kube-proxy is too far from its kubelet, else 0. The apiservers do not matter for it.
+    /// The bit for the rule between kube-proxy and kubelet (`APART`) if the two are too many minors from each other, else
+    /// 0. The kube-apiservers do not matter for it.
     pub(super) fn kubelet_proxy_skew_bit(&self, kube_proxy: Minor, kubelet: Minor) -> u8 {
-        u8::from(self.policy.is_pair_apart(kube_proxy, kubelet)) * APART
+        u8::from(
+            self.policy
+                .is_kube_proxy_too_far_from_kubelet(kube_proxy, kubelet),
+        ) * APART
     }
 }
 
@@ -52,28 +60,29 @@ pub(super) const fn is_behind(broken_rule_bits: u8) -> bool {
     broken_rule_bits & BEHIND != 0
 }
 
-/// The rule for a kubelet or a kube-proxy that is too far behind after a hop.
+/// The rule to report for a kubelet or a kube-proxy that is too far behind after a control plane upgrade.
 pub(super) fn too_far_behind_rule(component: Component) -> &'static Rule {
     newly_broken_rule(component, BEHIND)
 }
 
-/// The rule to report when a step newly sets `bits` for a kubelet or a kube-proxy.
-pub(super) fn newly_broken_rule(component: Component, bits: u8) -> &'static Rule {
-    match (component, is_behind(bits)) {
+/// The rule to report when a step makes a kubelet or a kube-proxy break the rules in the bit mask `newly_broken_bits`.
+pub(super) fn newly_broken_rule(component: Component, newly_broken_bits: u8) -> &'static Rule {
+    match (component, is_behind(newly_broken_bits)) {
         (Component::Kubelet, true) => &rules::post_upgrade::KUBELET,
         (_, true) => &rules::post_upgrade::KUBE_PROXY,
-        (_, false) => first_broken_rule(component, bits),
+        (_, false) => first_broken_rule(component, newly_broken_bits),
     }
 }
 
-/// The first rule about today's state that `bits` marks as broken.
-pub(super) fn first_broken_rule(component: Component, bits: u8) -> &'static Rule {
-    let mut broken = broken_rules(component, bits).into_iter();
+/// The first of the skew rules that the bit mask `broken_rule_bits` marks as broken for `component`.
+pub(super) fn first_broken_rule(component: Component, broken_rule_bits: u8) -> &'static Rule {
+    let mut broken = broken_rules(component, broken_rule_bits).into_iter();
     broken.next().unwrap_or(&rules::apart::KUBE_PROXY_KUBELET)
 }
 
-/// All rules about today's state that `bits` marks as broken.
-pub(super) fn broken_rules(component: Component, bits: u8) -> Vec<&'static Rule> {
+/// All skew rules that the bit mask `broken_rule_bits` marks as broken for `component`: too far behind, too new, too far
+/// from the kubelet. These are the rules about the current state, not those about a target.
+pub(super) fn broken_rules(component: Component, broken_rule_bits: u8) -> Vec<&'static Rule> {
     let (behind, newer) = match component {
         Component::Kubelet => (&rules::behind::KUBELET, &rules::newer::KUBELET),
         Component::KubeProxy => (&rules::behind::KUBE_PROXY, &rules::newer::KUBE_PROXY),
@@ -84,6 +93,6 @@ pub(super) fn broken_rules(component: Component, bits: u8) -> Vec<&'static Rule>
         (NEWER, newer),
         (APART, &rules::apart::KUBE_PROXY_KUBELET),
     ];
-    let broken = all.into_iter().filter(|(bit, _)| bits & bit != 0);
+    let broken = all.into_iter().filter(|(bit, _)| broken_rule_bits & bit != 0);
     broken.map(|(_, rule)| rule).collect()
 }

@@ -12,5 +12,5 @@ mod rollback;
 mod state;
 mod take;
 
-pub use super::steps::Broken;
+pub use super::steps::InvalidPlan;
 pub use replay::{check, check_rollback};

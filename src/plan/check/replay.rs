@@ -1,8 +1,8 @@
 //! Runs through the steps of a plan.
 
-use super::Broken;
+use super::InvalidPlan;
 use super::rollback::RollbackReplay;
-use super::state::Replay;
+use super::state::PlanReplay;
 use crate::inventory::Inventory;
 use crate::inventory::version::Minor;
 use crate::plan::options::PlanOptions;
@@ -18,26 +18,28 @@ pub fn check(
     target: Minor,
     options: &PlanOptions,
     plan: &Plan,
-) -> Result<(), Broken> {
-    let Some(mut replay) = Replay::new(inventory, policy, options) else {
-        return Err(Broken::End("no kube-apiserver's version is known".to_owned()));
+) -> Result<(), InvalidPlan> {
+    let Some(mut replay) = PlanReplay::new(inventory, policy, options) else {
+        return Err(InvalidPlan::End(
+            "no kube-apiserver's version is known".to_owned(),
+        ));
     };
     // Nothing is known of the version that the platform will choose.
     (replay.managers)
-        .retain(|it| platforms::terms_if_platform_chooses_version(it.component, inventory).is_none());
+        .retain(|it| platforms::as_platform_chosen_cloud_manager(it.component, inventory).is_none());
     for (index, step) in plan.steps.iter().enumerate() {
         replay.step = index + 1;
         replay.apply_step(step)?;
         if let Reason::MakesWay { step: later } = step.reason
             && (later <= step.number || later > plan.steps.len())
         {
-            return Err(Broken::Impossible {
+            return Err(InvalidPlan::Impossible {
                 step: step.number,
                 what: format!("it makes way for step {later}, which does not come after it"),
             });
         }
     }
-    replay.check_end(target, plan)
+    replay.check_final_state(target, plan)
 }
 
 /// Checks that `plan` takes the control plane of `inventory` back to `target` in the right order, and that no state on
@@ -47,10 +49,12 @@ pub fn check_rollback(
     policy: &Policy,
     target: Minor,
     plan: &Plan,
-) -> Result<(), Broken> {
+) -> Result<(), InvalidPlan> {
     let options = PlanOptions::default();
-    let Some(mut replay) = Replay::new(inventory, policy, &options) else {
-        return Err(Broken::End("no kube-apiserver's version is known".to_owned()));
+    let Some(mut replay) = PlanReplay::new(inventory, policy, &options) else {
+        return Err(InvalidPlan::End(
+            "no kube-apiserver's version is known".to_owned(),
+        ));
     };
     RollbackReplay::new(&mut replay, target).replay_plan(plan)
 }

@@ -3,10 +3,10 @@
 
 use std::collections::BTreeSet;
 
-use super::Broken;
-use super::flags::{self, Skew};
-use super::host::Host;
-use super::state::Replay;
+use super::InvalidPlan;
+use super::flags::{self, SkewChecker};
+use super::host::ReplayedNode;
+use super::state::PlanReplay;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Plan, Step, StepKind};
@@ -14,48 +14,48 @@ use crate::policy::rules::{self, Rule};
 
 /// The phases of a rollback. No step may belong to an earlier phase than the one before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Phase {
+enum RollbackPhase {
     Nodes,
     Managers,
     Apiservers,
 }
 
-/// The state of the replay of a rollback.
+/// Applies the steps of a rollback plan one by one to a model of the cluster, to check that the plan is valid.
 pub(super) struct RollbackReplay<'r, 'a> {
-    replay: &'r mut Replay<'a>,
+    replay: &'r mut PlanReplay<'a>,
     target: Minor,
     /// The minor that everything except the kube-apiservers goes back to. It is never above the oldest kube-apiserver.
     to: Minor,
-    part: Phase,
-    /// Whether each host goes back together with its kube-apiserver.
+    part: RollbackPhase,
+    /// For each node in `replay.hosts`, whether it is rolled back together with the kube-apiserver that runs on it.
     bound: Vec<bool>,
 }
 
 impl<'r, 'a> RollbackReplay<'r, 'a> {
-    pub(super) fn new(replay: &'r mut Replay<'a>, target: Minor) -> Self {
+    pub(super) fn new(replay: &'r mut PlanReplay<'a>, target: Minor) -> Self {
         let bound = replay.hosts.iter().map(|host| {
             let own = host.own_apiserver;
-            own.is_some_and(|own| own > target && host.runs_all_at(own))
+            own.is_some_and(|own| own > target && host.kubelet_and_static_proxies_run(own))
         });
         Self {
             bound: bound.collect(),
             to: target.min(replay.apiserver_range().lo),
             target,
-            part: Phase::Nodes,
+            part: RollbackPhase::Nodes,
             replay,
         }
     }
 
-    /// Applies every step, and compares the result with the plan.
-    pub(super) fn replay_plan(mut self, plan: &Plan) -> Result<(), Broken> {
-        let newest = self.replay.newest_binary();
+    /// Applies every step of `plan` to the model of the cluster, and checks that the cluster ends as the plan says.
+    pub(super) fn replay_plan(mut self, plan: &Plan) -> Result<(), InvalidPlan> {
+        let newest = self.replay.newest_apiserver_binary_minor();
         if self
             .replay
             .min_compatibility
             .is_some_and(|minor| self.target < minor)
             || !(newest.older_by(1)..=newest).contains(&self.target)
         {
-            return Err(Broken::End(format!(
+            return Err(InvalidPlan::End(format!(
                 "there is no way back to {} from {newest}",
                 self.target
             )));
@@ -67,9 +67,9 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
                 return Err(self.impossible_step_error("it has another number"));
             }
             let part = match step.kind {
-                StepKind::Kubelets | StepKind::KubeProxy => Phase::Nodes,
-                StepKind::ControlPlane => Phase::Managers,
-                StepKind::Hop => Phase::Apiservers,
+                StepKind::Kubelets | StepKind::KubeProxy => RollbackPhase::Nodes,
+                StepKind::ControlPlane => RollbackPhase::Managers,
+                StepKind::Hop => RollbackPhase::Apiservers,
                 StepKind::Emulation => {
                     return Err(self.impossible_step_error("a way back raises no emulation"));
                 }
@@ -80,24 +80,24 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
             self.part = part;
             window |= step.kind == StepKind::Kubelets;
             match step.kind {
-                StepKind::Kubelets => self.apply_roll(step)?,
+                StepKind::Kubelets => self.apply_node_rollback(step)?,
                 StepKind::KubeProxy => self.apply_proxy_update(step)?,
-                StepKind::ControlPlane => self.apply_manager_step(step)?,
-                _ => self.apply_hop(step)?,
+                StepKind::ControlPlane => self.apply_controller_or_scheduler_step(step)?,
+                _ => self.apply_apiserver_rollback(step)?,
             }
         }
         let of_nodes = plan.steps.iter().filter(|step| {
             matches!(step.kind, StepKind::Kubelets | StepKind::KubeProxy) == step.window.is_some()
         });
         if window && of_nodes.count() != plan.steps.len() {
-            return Err(Broken::End(
+            return Err(InvalidPlan::End(
                 "its window does not hold the steps of the nodes".to_owned(),
             ));
         }
         self.replay.windows = usize::from(window);
         let is_there = self.replay.apiserver_range().hi == self.target;
         if plan.obstacle.is_none() && !(is_there && self.replay.hops == usize::from(newest > self.target)) {
-            return Err(Broken::End(format!(
+            return Err(InvalidPlan::End(format!(
                 "the apiservers do not go back to {}",
                 self.target
             )));
@@ -106,28 +106,30 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
             .check_counts_and_node_lists(self.target, plan, &BTreeSet::new())
     }
 
-    fn impossible_step_error(&self, what: &str) -> Broken {
+    fn impossible_step_error(&self, what: &str) -> InvalidPlan {
         self.replay.impossible_step_error(what)
     }
 
-    /// Whether this host runs something newer than the target, and does not go back with its own kube-apiserver.
-    fn must_roll(&self, host_index: usize) -> bool {
+    /// Whether this node needs a rollback step of its own: it runs something newer than the target, and does not go back
+    /// with the kube-apiserver on it.
+    fn needs_own_rollback_step(&self, host_index: usize) -> bool {
         let host = &self.replay.hosts[host_index];
         let mut own = host.kubelet.into_iter().chain(host.static_proxy_minors());
         !self.bound[host_index] && own.any(|minor| minor > self.target)
     }
 
-    fn apply_roll(&mut self, step: &Step) -> Result<(), Broken> {
+    fn apply_node_rollback(&mut self, step: &Step) -> Result<(), InvalidPlan> {
         let named: BTreeSet<&str> = step.nodes.iter().map(String::as_str).collect();
         if step.to != self.to || named.is_empty() || named.len() != step.nodes.len() {
             return Err(self.impossible_step_error("its nodes are missing, repeated, or have another target"));
         }
-        let skew = self.replay.current_skew();
+        let skew = self.replay.current_skew_checker();
         let (mut kubelet, mut kube_proxy) = (None, None);
         let mut with_static: Vec<&str> = Vec::new();
         for &name in &named {
             let index = self.replay.by_name.get(name).copied();
-            let index = index.filter(|&index| self.replay.hosts[index].is_planned && self.must_roll(index));
+            let index = index
+                .filter(|&index| self.replay.hosts[index].is_planned && self.needs_own_rollback_step(index));
             let Some(index) = index else {
                 return Err(self.impossible_step_error("it rolls a node that has nothing to take back"));
             };
@@ -135,8 +137,8 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
             kubelet = kubelet.max(host.kubelet.filter(|&minor| minor > self.target));
             kube_proxy = kube_proxy.max(host.static_proxy_minors().max());
             with_static.extend(host.has_static_proxy().then_some(name));
-            host.move_to(self.to);
-            self.replay.check_moved_host_breaks_no_new_rule(index, &skew)?;
+            host.set_kubelet_and_static_proxies_to(self.to);
+            self.replay.check_changed_node_breaks_no_new_rule(index, &skew)?;
         }
         if kubelet.or(kube_proxy) != Some(step.from) || *step.kube_proxy_of != with_static {
             return Err(self.impossible_step_error("what it says to move is not what moves"));
@@ -145,7 +147,7 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
         Ok(())
     }
 
-    fn apply_proxy_update(&mut self, step: &Step) -> Result<(), Broken> {
+    fn apply_proxy_update(&mut self, step: &Step) -> Result<(), InvalidPlan> {
         let named = step.workload();
         let Some(workload) = named.and_then(|name| self.replay.by_workload.get(name).copied()) else {
             return Err(self.impossible_step_error("it names no workload that is there"));
@@ -164,16 +166,16 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
         if !is_right {
             return Err(self.impossible_step_error("what it says to move is not what moves"));
         }
-        self.replay.move_workload_to(workload, self.to);
-        let skew = self.replay.current_skew();
+        self.replay.set_workload_pods_to_minor(workload, self.to);
+        let skew = self.replay.current_skew_checker();
         for host in hosts {
-            self.replay.check_moved_host_breaks_no_new_rule(host, &skew)?;
+            self.replay.check_changed_node_breaks_no_new_rule(host, &skew)?;
         }
         self.replay.updates += 1;
         Ok(())
     }
 
-    fn apply_manager_step(&mut self, step: &Step) -> Result<(), Broken> {
+    fn apply_controller_or_scheduler_step(&mut self, step: &Step) -> Result<(), InvalidPlan> {
         let (target, to) = (self.target, self.to);
         let newer = self.replay.managers.iter_mut();
         let newer = newer.filter(|it| Some(it.component) == step.component && it.binary > target);
@@ -187,10 +189,11 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
             return Err(self.impossible_step_error("no manager moves as it says"));
         }
         self.replay
-            .check_managers_break_no_new_rule(&self.replay.current_skew())
+            .check_managers_break_no_new_rule(&self.replay.current_skew_checker())
     }
 
-    /// The first component that is still too new when the first kube-apiserver goes back.
+    /// The name of the first node, controller manager or scheduler that is still too new when the first kube-apiserver is
+    /// rolled back, with the rule that it breaks.
     fn first_too_new_component(&self) -> Option<(&str, &'static Rule)> {
         let newer = |minor: Option<Minor>| minor.is_some_and(|minor| minor > self.target);
         let hosts = self.replay.hosts.iter().zip(&self.bound);
@@ -210,12 +213,12 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
         of_hosts.chain(managers).next()
     }
 
-    fn apply_hop(&mut self, step: &Step) -> Result<(), Broken> {
-        if step.from != self.replay.newest_binary() || step.to != self.target {
+    fn apply_apiserver_rollback(&mut self, step: &Step) -> Result<(), InvalidPlan> {
+        if step.from != self.replay.newest_apiserver_binary_minor() || step.to != self.target {
             return Err(self.impossible_step_error("the kube-apiservers do not go there"));
         }
         if let Some((subject, rule)) = self.first_too_new_component() {
-            return Err(Broken::Stranded {
+            return Err(InvalidPlan::Stranded {
                 step: self.replay.step,
                 subject: subject.to_owned(),
                 rule,
@@ -230,7 +233,11 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
         let is_spread =
             self.replay.are_apart || self.replay.policy.are_apiservers_too_far_apart(half.lo, half.hi);
         let today = self.replay.min_compatibility;
-        self.check_after_apiserver_change(&Skew::new(self.replay.policy, half, today), true, is_spread)?;
+        self.check_after_apiserver_change(
+            &SkewChecker::new(self.replay.policy, half, today),
+            true,
+            is_spread,
+        )?;
         for (binary, effective) in &mut self.replay.apiservers {
             *effective = self.target.min(*effective);
             *binary = self.target.min(*binary);
@@ -239,7 +246,7 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
         let (mut nodes, mut proxies) = (BTreeSet::new(), BTreeSet::new());
         let hosts = self.replay.hosts.iter_mut().zip(&self.bound);
         for (host, _) in hosts.filter(|(_, is_bound)| **is_bound) {
-            host.move_to(self.target);
+            host.set_kubelet_and_static_proxies_to(self.target);
             nodes.insert(host.name);
             proxies.extend(host.has_static_proxy().then_some(host.name));
         }
@@ -252,31 +259,32 @@ impl<'r, 'a> RollbackReplay<'r, 'a> {
         }
         self.replay.hops += 1;
         let is_spread = self.replay.are_apiservers_too_far_apart();
-        self.check_after_apiserver_change(&self.replay.current_skew(), false, is_spread)
+        self.check_after_apiserver_change(&self.replay.current_skew_checker(), false, is_spread)
     }
 
-    /// Checks all hosts and managers after a change of the kube-apiservers. In the middle of the hop, a host that goes
-    /// back with its own kube-apiserver is judged by that one.
+    /// Checks that no node, controller manager or scheduler breaks a new rule after a change of the kube-apiservers.
+    /// While only some kube-apiservers have gone back, a node that goes back with the one on it is compared with that one
+    /// alone.
     fn check_after_apiserver_change(
         &mut self,
-        skew: &Skew<'_>,
-        is_mid_hop: bool,
+        skew: &SkewChecker<'_>,
+        are_only_some_apiservers_rolled_back: bool,
         are_apiservers_too_far_apart: bool,
-    ) -> Result<(), Broken> {
+    ) -> Result<(), InvalidPlan> {
         for index in 0..self.replay.hosts.len() {
-            let is_exempt = is_mid_hop && self.bound[index];
-            let host: &mut Host<'_> = &mut self.replay.hosts[index];
-            if let Some((component, bits)) = host.update_broken_rules(skew, true, is_exempt) {
+            let is_exempt = are_only_some_apiservers_rolled_back && self.bound[index];
+            let host: &mut ReplayedNode<'_> = &mut self.replay.hosts[index];
+            if let Some((component, bits)) = host.recheck_and_find_newly_broken_bits(skew, true, is_exempt) {
                 let name = host.name;
                 return Err(self
                     .replay
-                    .new_violation_error(name, flags::first_broken_rule(component, bits)));
+                    .newly_broken_rule_error(name, flags::first_broken_rule(component, bits)));
             }
         }
         self.replay.check_managers_break_no_new_rule(skew)?;
         if are_apiservers_too_far_apart && !self.replay.are_apart {
             let rule = &rules::apart::APISERVERS;
-            return Err(self.replay.new_violation_error("kube-apiserver", rule));
+            return Err(self.replay.newly_broken_rule_error("kube-apiserver", rule));
         }
         self.replay.are_apart = are_apiservers_too_far_apart;
         Ok(())

@@ -4,20 +4,20 @@ use std::collections::BTreeMap;
 
 use foldhash::{HashMap, HashSet};
 
-use super::flags::Skew;
-use super::host::{Host, Pod};
+use super::flags::SkewChecker;
+use super::host::{ReplayedNode, ReplayedProxyPod};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{self, Inventory, KubeProxy, Node, Unread};
+use crate::inventory::{self, Inventory, KubeProxy, Node, UnreadVersionEffect};
 use crate::lists::sort_distinct;
-use crate::plan::node_groups::NewestInGroup;
+use crate::plan::node_groups::NewestKubeletByPool;
 use crate::plan::options::PlanOptions;
-use crate::platforms::{self, Carried, Habits, Lockstep, Spec};
+use crate::platforms::{self, AutomaticUpgrades, Lockstep, PlatformSpec, UpgradeBehaviour};
 use crate::policy::skew_policy::Policy;
 
-/// A controller manager or scheduler in the replay.
+/// A controller manager or scheduler, as it is while a plan is checked step by step.
 pub(super) struct Manager<'a> {
     pub(super) component: Component,
     pub(super) name: &'a str,
@@ -26,47 +26,50 @@ pub(super) struct Manager<'a> {
     pub(super) bits: u8,
 }
 
-/// A kube-proxy workload in the replay, such as a DaemonSet.
+/// A kube-proxy workload, such as a DaemonSet, as it is while a plan is checked step by step.
 #[derive(Default)]
 pub(super) struct Workload<'a> {
     pub(super) hosts: Vec<usize>,
     /// The names of the nodes with the workload's pods, sorted.
     pub(super) nodes: Vec<&'a str>,
-    /// Whether the platform updates the workload in each hop.
+    /// Whether the platform updates the workload in each control plane upgrade.
     pub(super) follows: bool,
 }
 
-/// The current state of the replay.
-pub(super) struct Replay<'a> {
+/// A model of the cluster to which the steps of a plan are applied one by one, to check that the plan is valid.
+pub(super) struct PlanReplay<'a> {
     pub(super) policy: &'a Policy,
     pub(super) options: &'a PlanOptions,
-    pub(super) platform: &'static Spec,
-    pub(super) upgrade: Habits,
+    pub(super) platform: &'static PlatformSpec,
+    pub(super) upgrade: UpgradeBehaviour,
     pub(super) step: usize,
-    /// The minor of each apiserver's binary, and its effective minor.
+    /// For each kube-apiserver, the minor of its binary and the minor that it behaves as, which is the emulated one if
+    /// set.
     pub(super) apiservers: Vec<(Minor, Minor)>,
-    /// The minCompatibility of today's apiservers, until they are upgraded.
+    /// The minor that today's kube-apiservers report as their `--min-compatibility-version`; `None` once they are
+    /// upgraded.
     pub(super) min_compatibility: Option<Minor>,
     pub(super) managers: Vec<Manager<'a>>,
-    pub(super) hosts: Vec<Host<'a>>,
-    /// How many entries of `hosts` are nodes. They come before the kube-proxies without a listed node.
+    pub(super) hosts: Vec<ReplayedNode<'a>>,
+    /// How many entries of `hosts` are real nodes. The entries after them stand for kube-proxy pods whose node is not in
+    /// the node list.
     pub(super) listed: usize,
     pub(super) by_name: HashMap<&'a str, usize>,
-    /// The hosts of each pool that is rolled as a whole.
+    /// For each node pool that must be upgraded as a whole, the indexes of its nodes in `hosts`.
     pub(super) whole_pools: BTreeMap<&'a str, Vec<usize>>,
     pub(super) by_workload: HashMap<inventory::Workload, usize>,
     pub(super) workloads: Vec<Workload<'a>>,
-    /// Whether the apiservers are too far apart.
+    /// Whether the kube-apiservers differ from each other by more minors than the skew policy allows.
     pub(super) are_apart: bool,
     pub(super) rolls: usize,
     pub(super) updates: usize,
     pub(super) hops: usize,
     pub(super) windows: usize,
-    /// Whether a node was rolled since the last hop.
+    /// Whether a maintenance window is open: a node was upgraded since the last control plane upgrade.
     pub(super) in_window: bool,
 }
 
-impl<'a> Replay<'a> {
+impl<'a> PlanReplay<'a> {
     pub(super) fn new(
         inventory: &'a Inventory,
         policy: &'a Policy,
@@ -98,8 +101,8 @@ impl<'a> Replay<'a> {
         let mut replay = Self {
             policy,
             options,
-            platform: Spec::of(inventory),
-            upgrade: platforms::habits(inventory),
+            platform: PlatformSpec::that_upgrades_control_plane(inventory),
+            upgrade: platforms::upgrade_behaviour(inventory),
             step: 0,
             apiservers,
             min_compatibility: inventory.min_compatibility,
@@ -117,10 +120,10 @@ impl<'a> Replay<'a> {
             windows: 0,
             in_window: false,
         };
-        replay.add_hosts(inventory);
-        let skew = replay.current_skew();
+        replay.add_nodes_and_stray_proxies(inventory);
+        let skew = replay.current_skew_checker();
         for host in &mut replay.hosts {
-            host.update_broken_rules(&skew, true, false);
+            host.recheck_and_find_newly_broken_bits(&skew, true, false);
         }
         for manager in &mut replay.managers {
             manager.bits = skew.broken_rule_bits(manager.component, manager.minor);
@@ -129,36 +132,37 @@ impl<'a> Replay<'a> {
         Some(replay)
     }
 
-    /// Adds the nodes, and the kube-proxies without a listed node.
-    fn add_hosts(&mut self, inventory: &'a Inventory) {
+    /// Fills `hosts` with the nodes of `inventory`, and then with the kube-proxy pods whose node is not in the node list.
+    fn add_nodes_and_stray_proxies(&mut self, inventory: &'a Inventory) {
         self.hosts.reserve(inventory.nodes.len());
-        let (carried, options) = (Carried::of(inventory), self.options);
-        let newest = NewestInGroup::of(inventory, true);
+        let (carried, options) = (AutomaticUpgrades::of(inventory), self.options);
+        let newest = NewestKubeletByPool::of(inventory, true);
         let listed: HashSet<&String> = self.options.rollout.iter().flatten().collect();
         for node in inventory.nodes.iter().filter(|node| node.is_judged()) {
             let host = self.hosts.len();
             let pods = node.proxies.iter().map(|proxy| {
-                self.add_pod(
+                self.register_proxy_pod(
                     proxy,
                     host,
                     Some(&node.name),
-                    carried.moves_pod(proxy, Some(node)),
+                    carried.updates_pod_with_control_plane(proxy, Some(node)),
                 )
             });
-            let pods: Vec<Pod> = pods.collect();
+            let pods: Vec<ReplayedProxyPod> = pods.collect();
             let kubelet = node.kubelet.version.as_ref().map(Version::minor);
             let is_unread = |proxy: &KubeProxy| {
-                proxy.running_or_starting_version().is_none() && proxy.unread == Some(Unread::Required)
+                proxy.running_or_starting_version().is_none()
+                    && proxy.unread == Some(UnreadVersionEffect::Required)
             };
             let is_planned = kubelet.is_some() && !node.proxies.iter().any(is_unread);
-            if let Some(pool) = self.pool_rolled_as_a_whole(node).filter(|_| is_planned) {
+            if let Some(pool) = self.pool_name_if_upgraded_as_a_whole(node).filter(|_| is_planned) {
                 self.whole_pools.entry(pool).or_default().push(host);
             }
             let floor = newest.newest_in_pool_of(node);
-            self.hosts.push(Host {
+            self.hosts.push(ReplayedNode {
                 name: &node.name,
                 own_apiserver: node.binding.and_then(|binding| binding.apiserver),
-                is_replaced_by_platform: carried.moves_node(node),
+                is_replaced_by_platform: carried.upgrades_node_with_control_plane(node),
                 floor,
                 shared_floor: floor,
                 kubelet,
@@ -182,13 +186,13 @@ impl<'a> Replay<'a> {
         self.listed = self.hosts.len();
         self.by_name = self.hosts.iter().map(|host| host.name).zip(0..).collect();
         for proxy in &inventory.stray_proxies {
-            let pod = self.add_pod(
+            let pod = self.register_proxy_pod(
                 proxy,
                 self.hosts.len(),
                 proxy.node.as_ref(),
-                carried.moves_pod(proxy, None),
+                carried.updates_pod_with_control_plane(proxy, None),
             );
-            self.hosts.push(Host {
+            self.hosts.push(ReplayedNode {
                 name: &proxy.pod,
                 own_apiserver: None,
                 is_replaced_by_platform: false,
@@ -211,27 +215,33 @@ impl<'a> Replay<'a> {
     }
 
     /// The lowest and the highest minor among the pods of a workload.
-    pub(super) fn minor_range_of_workload(&self, workload: usize) -> Option<(Minor, Minor)> {
-        let hosts = self.workloads[workload].hosts.iter();
+    pub(super) fn minor_range_of_workload(&self, workload_index: usize) -> Option<(Minor, Minor)> {
+        let hosts = self.workloads[workload_index].hosts.iter();
         let pods = hosts.flat_map(|&host| &self.hosts[host].pods);
         let minors = pods
-            .filter(|pod| pod.belongs_to_workload(workload))
+            .filter(|pod| pod.belongs_to_workload(workload_index))
             .filter_map(|pod| pod.minor);
         let spans = minors.map(|minor| (minor, minor));
         spans.reduce(|(low, high), (minor, _)| (low.min(minor), high.max(minor)))
     }
 
-    fn add_pod(&mut self, proxy: &'a KubeProxy, host: usize, node: Option<&'a String>, follows: bool) -> Pod {
-        let workload = self.workload_index(proxy);
+    fn register_proxy_pod(
+        &mut self,
+        proxy: &'a KubeProxy,
+        host_index: usize,
+        node_name: Option<&'a String>,
+        is_updated_by_platform: bool,
+    ) -> ReplayedProxyPod {
+        let workload = self.find_or_add_workload_index(proxy);
         if let Some(workload) = workload {
             let of = &mut self.workloads[workload];
-            of.follows |= follows;
-            if of.hosts.last() != Some(&host) {
-                of.hosts.push(host);
+            of.follows |= is_updated_by_platform;
+            if of.hosts.last() != Some(&host_index) {
+                of.hosts.push(host_index);
             }
-            of.nodes.extend(node.map(String::as_str));
+            of.nodes.extend(node_name.map(String::as_str));
         }
-        Pod {
+        ReplayedProxyPod {
             minor: proxy.running_or_starting_version().map(Version::minor),
             workload,
             bits: 0,
@@ -239,8 +249,8 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// The index of a kube-proxy's workload.
-    fn workload_index(&mut self, proxy: &KubeProxy) -> Option<usize> {
+    /// The index of a kube-proxy's workload in `workloads`, where it is added if it is new; `None` for a static pod.
+    fn find_or_add_workload_index(&mut self, proxy: &KubeProxy) -> Option<usize> {
         let known = self.by_workload.entry(proxy.workload()?);
         Some(*known.or_insert_with(|| {
             self.workloads.push(Workload::default());
@@ -254,17 +264,18 @@ impl<'a> Replay<'a> {
     }
 
     /// The newest minor of an apiserver's binary, whatever it emulates.
-    pub(super) fn newest_binary(&self) -> Minor {
+    pub(super) fn newest_apiserver_binary_minor(&self) -> Minor {
         let binaries = self.apiservers.iter().map(|&(binary, _)| binary);
         binaries.max().unwrap_or_else(|| self.apiserver_range().hi)
     }
 
-    /// The policy applied to the current versions of the apiservers.
-    pub(super) fn current_skew(&self) -> Skew<'a> {
-        Skew::new(self.policy, self.apiserver_range(), self.min_compatibility)
+    /// A checker for the skew rules against the kube-apiserver versions that the steps so far have led to.
+    pub(super) fn current_skew_checker(&self) -> SkewChecker<'a> {
+        SkewChecker::new(self.policy, self.apiserver_range(), self.min_compatibility)
     }
 
-    /// Whether the apiservers are too far apart, by their effective minors or by their binaries.
+    /// Whether the kube-apiservers differ from each other by more minors than the skew policy allows, either in the
+    /// versions that they emulate or in their binaries.
     pub(super) fn are_apiservers_too_far_apart(&self) -> bool {
         let binaries = Apiservers::span(self.apiservers.iter().map(|&(binary, _)| binary));
         [Some(self.apiserver_range()), binaries]
@@ -273,14 +284,14 @@ impl<'a> Replay<'a> {
             .any(|span| self.policy.are_apiservers_too_far_apart(span.lo, span.hi))
     }
 
-    /// Whether nodes move only one minor in each roll.
-    pub(super) fn moves_one_minor_per_roll(&self) -> bool {
+    /// Whether each node upgrade may advance a node by only one minor (`--node-step one`, or the platform's default).
+    pub(super) fn upgrades_nodes_one_minor_at_a_time(&self) -> bool {
         let asked = self.options.node_step_one;
         asked.unwrap_or(self.upgrade.one_minor_a_roll)
     }
 
     /// Whether every node and kube-proxy must end at the target.
-    pub(super) fn must_finish_nodes(&self) -> bool {
+    pub(super) fn must_all_nodes_reach_target(&self) -> bool {
         let asked = self.options.lockstep.filter(|&is_on| is_on);
         let asked = asked.or(self.options.finish_nodes);
         let leaves_nodes = self.options.rollout.is_some() || self.options.keep_rollback;
@@ -292,7 +303,7 @@ impl<'a> Replay<'a> {
         asked.unwrap_or(self.upgrade.lag_only_under_way || is_usual && !leaves_nodes)
     }
 
-    fn pool_rolled_as_a_whole(&self, node: &'a Node) -> Option<&'a str> {
+    fn pool_name_if_upgraded_as_a_whole(&self, node: &'a Node) -> Option<&'a str> {
         let is_rolled_whole = match (self.options.whole_pools, node.pool_source?) {
             (Some(false), _) | (_, PoolSource::Role) => false,
             (_, PoolSource::NodeGroup) => true,

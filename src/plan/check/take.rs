@@ -2,52 +2,53 @@
 
 use foldhash::HashSet;
 
-use super::Broken;
-use super::flags::{self, Skew};
-use super::host::Host;
-use super::state::{Manager, Replay};
+use super::InvalidPlan;
+use super::flags::{self, SkewChecker};
+use super::host::ReplayedNode;
+use super::state::{Manager, PlanReplay};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Step, StepKind};
 use crate::policy::rules::{self, Rule};
 
-/// The point of a hop at which the cluster is checked. If the hop raises the newest apiserver, nothing may be too far
-/// behind it.
+/// The point of a control plane upgrade at which the cluster is checked. If the upgrade raises the newest kube-apiserver,
+/// nothing may be too far behind it.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum HopPoint {
-    /// The middle of the hop: the newest apiserver is raised, and the oldest still has this minor. A host that moves with
-    /// its own apiserver is judged by that one.
+enum ControlPlaneUpgradePoint {
+    /// The middle of the control plane upgrade: some kube-apiservers have the new minor, and the oldest still has the
+    /// minor given here. A node that is upgraded with the kube-apiserver on it is checked only against that
+    /// kube-apiserver.
     Half(Minor),
-    /// The end of a hop that has raised the minor of the newest apiserver.
+    /// The end of a control plane upgrade that has raised the minor of the newest kube-apiserver.
     Raised,
-    /// The end of a hop that has only moved older apiservers.
+    /// The end of a control plane upgrade that has only brought older kube-apiservers up to the newest.
     Levelled,
 }
 
-impl Replay<'_> {
-    pub(super) fn impossible_step_error(&self, what: impl Into<String>) -> Broken {
-        Broken::Impossible {
+impl PlanReplay<'_> {
+    pub(super) fn impossible_step_error(&self, what: impl Into<String>) -> InvalidPlan {
+        InvalidPlan::Impossible {
             step: self.step,
             what: what.into(),
         }
     }
 
-    pub(super) fn apply_step(&mut self, step: &Step) -> Result<(), Broken> {
+    pub(super) fn apply_step(&mut self, step: &Step) -> Result<(), InvalidPlan> {
         if step.number != self.step {
             return Err(self.impossible_step_error("it has another number"));
         }
         match step.kind {
-            StepKind::Hop | StepKind::Emulation => self.apply_hop(step),
-            StepKind::Kubelets => self.apply_roll(step),
+            StepKind::Hop | StepKind::Emulation => self.apply_control_plane_upgrade(step),
+            StepKind::Kubelets => self.apply_node_upgrade(step),
             StepKind::KubeProxy => self.apply_proxy_update(step),
-            StepKind::ControlPlane => self.apply_manager_step(step),
+            StepKind::ControlPlane => self.apply_controller_or_scheduler_step(step),
         }
     }
 
-    fn apply_hop(&mut self, step: &Step) -> Result<(), Broken> {
+    fn apply_control_plane_upgrade(&mut self, step: &Step) -> Result<(), InvalidPlan> {
         let before = self.apiserver_range();
         if step.from != before.lo
-            || step.to != self.platform.release_after(before.lo)
+            || step.to != self.platform.next_offered_minor(before.lo)
             || step.window.is_some()
         {
             return Err(self.impossible_step_error(format!("the oldest kube-apiserver is at {}", before.lo)));
@@ -78,98 +79,107 @@ impl Replay<'_> {
             };
             let is_spread = self.are_apart || self.policy.are_apiservers_too_far_apart(last.lo, last.hi);
             self.check_after_apiserver_change(
-                &Skew::new(self.policy, half, None),
-                HopPoint::Half(half.lo),
+                &SkewChecker::new(self.policy, half, None),
+                ControlPlaneUpgradePoint::Half(half.lo),
                 false,
                 is_spread,
             )?;
             for manager in self.managers.iter_mut().filter(|it| it.minor == before.lo) {
                 manager.minor = last.lo;
             }
-            self.check_managers_break_no_new_rule(&Skew::new(self.policy, last, None))?;
+            self.check_managers_break_no_new_rule(&SkewChecker::new(self.policy, last, None))?;
         }
         for index in moves {
             let (binary, effective) = &mut self.apiservers[index];
             *effective = step.to;
             *binary = (*binary).max(step.to);
         }
-        // `move_with_apiservers` refuses a step that moves more than it lists, so the lists can be trusted here.
+        // `upgrade_nodes_and_proxies_with_apiservers` refuses a step that moves more than it lists, so the lists can be
+        // trusted here.
         let has_moved = !step.nodes.is_empty() || !step.kube_proxy_of.is_empty();
         if has_moved {
-            self.hosts.iter_mut().for_each(Host::record_pair_distances);
+            self.hosts
+                .iter_mut()
+                .for_each(ReplayedNode::record_excess_kubelet_proxy_skew);
         }
         if let Some(host) = self
             .hosts
             .iter()
-            .find(|host| needs_binary && self.breaks_pair_during_hop(host, step))
+            .find(|host| needs_binary && self.breaks_kubelet_proxy_skew_mid_upgrade(host, step))
         {
-            return Err(self.new_violation_error(host.name, &rules::apart::KUBE_PROXY_KUBELET));
+            return Err(self.newly_broken_rule_error(host.name, &rules::apart::KUBE_PROXY_KUBELET));
         }
-        self.move_with_apiservers(step)?;
+        self.upgrade_nodes_and_proxies_with_apiservers(step)?;
         if raises_newest
             && has_moved
-            && let Some(host) = self.hosts.iter().find(|host| host.is_pair_pushed_further_apart())
+            && let Some(host) = self
+                .hosts
+                .iter()
+                .find(|host| host.has_excess_kubelet_proxy_skew_grown())
         {
-            return Err(self.new_violation_error(host.name, &rules::apart::KUBE_PROXY_KUBELET));
+            return Err(self.newly_broken_rule_error(host.name, &rules::apart::KUBE_PROXY_KUBELET));
         }
         let pass = if raises_newest {
-            HopPoint::Raised
+            ControlPlaneUpgradePoint::Raised
         } else {
-            HopPoint::Levelled
+            ControlPlaneUpgradePoint::Levelled
         };
         self.check_after_apiserver_change(
-            &self.current_skew(),
+            &self.current_skew_checker(),
             pass,
             has_moved,
             self.are_apiservers_too_far_apart(),
         )?;
-        self.check_managers_break_no_new_rule(&self.current_skew())?;
+        self.check_managers_break_no_new_rule(&self.current_skew_checker())?;
         for manager in &mut self.managers {
             manager.minor = manager.minor.max(step.to);
         }
-        self.check_managers_break_no_new_rule(&self.current_skew())
+        self.check_managers_break_no_new_rule(&self.current_skew_checker())
     }
 
-    /// Whether the kubelet and a kube-proxy of this host are too far apart when only one of them has moved in a hop. A
-    /// host that moves with its own apiserver moves before the platform's DaemonSet, and any other after it.
-    fn breaks_pair_during_hop(&self, host: &Host<'_>, step: &Step) -> bool {
-        let is_bound = host.moves_with_own_apiserver(step.from);
+    /// Whether the kubelet and a kube-proxy of this node are too far apart midway through the control plane upgrade
+    /// `step`, when only one of them has been upgraded. A node that follows its own kube-apiserver is upgraded before the
+    /// platform's DaemonSet, and any other after it.
+    fn breaks_kubelet_proxy_skew_mid_upgrade(&self, host: &ReplayedNode<'_>, step: &Step) -> bool {
+        let is_bound = host.is_upgraded_with_own_apiserver(step.from);
         let mut near = host
             .pods
             .iter()
             .filter(|pod| flags::only_kubelet_proxy_skew_bit(pod.bits) == 0);
         near.any(|pod| match (pod.workload, pod.minor.zip(host.kubelet)) {
-            (Some(_), Some((proxy, kubelet))) if is_bound => {
-                self.policy.is_pair_apart(proxy, kubelet.max(step.to))
-            }
+            (Some(_), Some((proxy, kubelet))) if is_bound => self
+                .policy
+                .is_kube_proxy_too_far_from_kubelet(proxy, kubelet.max(step.to)),
             (Some(workload), Some((_, kubelet))) => {
-                self.workloads[workload].follows && self.policy.is_pair_apart(step.to, kubelet)
+                self.workloads[workload].follows
+                    && self.policy.is_kube_proxy_too_far_from_kubelet(step.to, kubelet)
             }
             _ => false,
         })
     }
 
-    /// Moves everything that is upgraded together with the apiservers in a hop.
-    fn move_with_apiservers(&mut self, step: &Step) -> Result<(), Broken> {
+    /// Upgrades the nodes and kube-proxy workloads that follow the kube-apiservers in the control plane upgrade `step`,
+    /// and checks that the step lists exactly those.
+    fn upgrade_nodes_and_proxies_with_apiservers(&mut self, step: &Step) -> Result<(), InvalidPlan> {
         let is_hop = step.kind == StepKind::Hop;
         let mut nodes = HashSet::default();
         let mut proxies = HashSet::default();
         for host in &mut self.hosts {
             let (is_own, is_bound) = (
                 host.own_apiserver.is_some(),
-                host.moves_with_own_apiserver(step.from),
+                host.is_upgraded_with_own_apiserver(step.from),
             );
             let moves =
                 is_hop && (is_bound || (host.is_replaced_by_platform && !is_own)) && host.kubelet.is_some();
-            if moves && host.is_changed_by_roll_to(step.to) {
-                host.move_to(step.to);
+            if moves && host.is_changed_by_upgrade_to(step.to) {
+                host.set_kubelet_and_static_proxies_to(step.to);
                 nodes.insert(host.name);
                 proxies.extend(host.has_static_proxy().then_some(host.name));
             }
         }
         for index in 0..self.workloads.len() {
             if is_hop && self.workloads[index].follows {
-                self.move_workload_to(index, step.to);
+                self.set_workload_pods_to_minor(index, step.to);
                 proxies.extend(self.workloads[index].nodes.iter().copied());
             }
         }
@@ -183,16 +193,16 @@ impl Replay<'_> {
         Ok(())
     }
 
-    pub(super) fn move_workload_to(&mut self, workload: usize, to: Minor) {
-        for &host in &self.workloads[workload].hosts {
+    pub(super) fn set_workload_pods_to_minor(&mut self, workload_index: usize, to: Minor) {
+        for &host in &self.workloads[workload_index].hosts {
             let pods = self.hosts[host].pods.iter_mut();
-            for pod in pods.filter(|pod| pod.belongs_to_workload(workload)) {
+            for pod in pods.filter(|pod| pod.belongs_to_workload(workload_index)) {
                 pod.minor = pod.minor.map(|_| to);
             }
         }
     }
 
-    fn check_and_count_maintenance_window(&mut self, step: &Step) -> Result<(), Broken> {
+    fn check_and_count_maintenance_window(&mut self, step: &Step) -> Result<(), InvalidPlan> {
         let is_roll = step.kind == StepKind::Kubelets;
         if is_roll && !self.in_window {
             self.windows += 1;
@@ -212,7 +222,7 @@ impl Replay<'_> {
         }
     }
 
-    fn apply_roll(&mut self, step: &Step) -> Result<(), Broken> {
+    fn apply_node_upgrade(&mut self, step: &Step) -> Result<(), InvalidPlan> {
         self.check_and_count_maintenance_window(step)?;
         if step.to > self.apiserver_range().lo {
             return Err(
@@ -226,8 +236,8 @@ impl Replay<'_> {
         if hosts.is_empty() || hosts.iter().flatten().any(is_repeated) {
             return Err(self.impossible_step_error("its nodes are missing or repeated"));
         }
-        self.check_whole_pools_are_rolled(step, &is_rolled)?;
-        let skew = self.current_skew();
+        self.check_no_pool_is_partly_upgraded(step, &is_rolled)?;
+        let skew = self.current_skew_checker();
         let mut from: Option<Minor> = None;
         let mut lowest: Option<Minor> = None;
         let mut with_static: Vec<&str> = Vec::new();
@@ -235,7 +245,7 @@ impl Replay<'_> {
             let Some(index) = host.filter(|&host| self.hosts[host].is_planned) else {
                 return Err(self.impossible_step_error(format!("node {name} is not one to be planned for")));
             };
-            let is_one = self.moves_one_minor_per_roll();
+            let is_one = self.upgrades_nodes_one_minor_at_a_time();
             let host = &mut self.hosts[index];
             let kubelet = host.kubelet.expect("a planned node has a kubelet that was read");
             if let Some(floor) = host.floor.filter(|&floor| step.to < floor) {
@@ -243,9 +253,12 @@ impl Replay<'_> {
                     self.impossible_step_error(format!("the group of node {name} has a node at {floor}"))
                 );
             }
-            let is_far =
-                is_one && Some(step.to) > host.shared_floor.max(Some(self.platform.release_after(kubelet)));
-            if is_far || !host.is_changed_by_roll_to(step.to) {
+            let is_far = is_one
+                && Some(step.to)
+                    > host
+                        .shared_floor
+                        .max(Some(self.platform.next_offered_minor(kubelet)));
+            if is_far || !host.is_changed_by_upgrade_to(step.to) {
                 return Err(self.impossible_step_error(format!(
                     "node {name} does not go to {} from {kubelet}",
                     step.to
@@ -258,8 +271,8 @@ impl Replay<'_> {
             if kubelet < from.unwrap_or(step.to) {
                 from = Some(kubelet);
             }
-            host.move_to(step.to);
-            self.check_moved_host_breaks_no_new_rule(index, &skew)?;
+            host.set_kubelet_and_static_proxies_to(step.to);
+            self.check_changed_node_breaks_no_new_rule(index, &skew)?;
         }
         with_static.sort_unstable();
         if from.or(lowest) != Some(step.from) || *step.kube_proxy_of != with_static {
@@ -269,15 +282,19 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Checks that a roll which moves one node of a pool that is rolled as a whole also moves all others that it would
-    /// change.
-    fn check_whole_pools_are_rolled(&self, step: &Step, is_rolled: &[bool]) -> Result<(), Broken> {
+    /// Checks that `step` upgrades no pool partly that must be upgraded as a whole. Nodes that it would not change may be
+    /// left out. `is_in_step_by_host` says for each node whether the step lists it.
+    fn check_no_pool_is_partly_upgraded(
+        &self,
+        step: &Step,
+        is_in_step_by_host: &[bool],
+    ) -> Result<(), InvalidPlan> {
         let pools = self.whole_pools.values();
-        let begun = pools.filter(|hosts| hosts.iter().any(|&host| is_rolled[host]));
-        let others = begun.flatten().filter(|&&host| !is_rolled[host]);
+        let begun = pools.filter(|hosts| hosts.iter().any(|&host| is_in_step_by_host[host]));
+        let others = begun.flatten().filter(|&&host| !is_in_step_by_host[host]);
         let left_out = others
             .map(|&host| &self.hosts[host])
-            .find(|host| host.is_changed_by_roll_to(step.to));
+            .find(|host| host.is_changed_by_upgrade_to(step.to));
         match left_out {
             Some(host) => Err(self.impossible_step_error(format!(
                 "it leaves out {} of a pool that is rolled whole",
@@ -287,7 +304,7 @@ impl Replay<'_> {
         }
     }
 
-    fn apply_proxy_update(&mut self, step: &Step) -> Result<(), Broken> {
+    fn apply_proxy_update(&mut self, step: &Step) -> Result<(), InvalidPlan> {
         self.check_and_count_maintenance_window(step)?;
         if step.to > self.apiserver_range().lo {
             return Err(
@@ -308,19 +325,23 @@ impl Replay<'_> {
             return Err(self.impossible_step_error("what it says to move is not what moves"));
         }
         self.updates += 1;
-        self.move_workload_and_check_its_hosts(workload, step.to)
+        self.update_workload_and_check_its_nodes(workload, step.to)
     }
 
-    fn move_workload_and_check_its_hosts(&mut self, workload: usize, to: Minor) -> Result<(), Broken> {
-        self.move_workload_to(workload, to);
-        let skew = self.current_skew();
-        for host in self.workloads[workload].hosts.clone() {
-            self.check_moved_host_breaks_no_new_rule(host, &skew)?;
+    fn update_workload_and_check_its_nodes(
+        &mut self,
+        workload_index: usize,
+        to: Minor,
+    ) -> Result<(), InvalidPlan> {
+        self.set_workload_pods_to_minor(workload_index, to);
+        let skew = self.current_skew_checker();
+        for host in self.workloads[workload_index].hosts.clone() {
+            self.check_changed_node_breaks_no_new_rule(host, &skew)?;
         }
         Ok(())
     }
 
-    fn apply_manager_step(&mut self, step: &Step) -> Result<(), Broken> {
+    fn apply_controller_or_scheduler_step(&mut self, step: &Step) -> Result<(), InvalidPlan> {
         let lagging =
             |manager: &&mut Manager<'_>| Some(manager.component) == step.component && manager.minor < step.to;
         let moved = self.managers.iter_mut().filter(lagging);
@@ -335,35 +356,38 @@ impl Replay<'_> {
             let Some(workload) = known.filter(|&workload| self.workloads[workload].follows) else {
                 return Err(self.impossible_step_error("it names a workload that the platform does not move"));
             };
-            self.move_workload_and_check_its_hosts(workload, step.to)?;
+            self.update_workload_and_check_its_nodes(workload, step.to)?;
         }
-        self.check_managers_break_no_new_rule(&self.current_skew())
+        self.check_managers_break_no_new_rule(&self.current_skew_checker())
     }
 
-    pub(super) fn new_violation_error(&self, subject: &str, rule: &'static Rule) -> Broken {
-        Broken::NewViolation {
+    pub(super) fn newly_broken_rule_error(&self, subject: &str, rule: &'static Rule) -> InvalidPlan {
+        InvalidPlan::NewViolation {
             step: self.step,
             subject: subject.to_owned(),
             rule,
         }
     }
 
-    /// Judges a host again after it moved.
-    pub(super) fn check_moved_host_breaks_no_new_rule(
+    /// Recomputes the skew rules that a node breaks after its versions have changed; an error if one of them is new.
+    pub(super) fn check_changed_node_breaks_no_new_rule(
         &mut self,
-        host: usize,
-        skew: &Skew<'_>,
-    ) -> Result<(), Broken> {
-        match self.hosts[host].update_broken_rules(skew, true, false) {
-            Some((component, bits)) => {
-                Err(self
-                    .new_violation_error(self.hosts[host].name, flags::newly_broken_rule(component, bits)))
-            }
+        node_index: usize,
+        skew: &SkewChecker<'_>,
+    ) -> Result<(), InvalidPlan> {
+        match self.hosts[node_index].recheck_and_find_newly_broken_bits(skew, true, false) {
+            Some((component, bits)) => Err(self.newly_broken_rule_error(
+                self.hosts[node_index].name,
+                flags::newly_broken_rule(component, bits),
+            )),
             None => Ok(()),
         }
     }
 
-    pub(super) fn check_managers_break_no_new_rule(&mut self, skew: &Skew<'_>) -> Result<(), Broken> {
+    pub(super) fn check_managers_break_no_new_rule(
+        &mut self,
+        skew: &SkewChecker<'_>,
+    ) -> Result<(), InvalidPlan> {
         for index in 0..self.managers.len() {
             let manager = &mut self.managers[index];
             let now = skew.broken_rule_bits(manager.component, manager.minor);
@@ -372,7 +396,7 @@ impl Replay<'_> {
             if added != 0 {
                 let manager = &self.managers[index];
                 let rules = flags::broken_rules(manager.component, added);
-                return Err(self.new_violation_error(
+                return Err(self.newly_broken_rule_error(
                     manager.name,
                     rules.into_iter().next().unwrap_or(&rules::apart::APISERVERS),
                 ));
@@ -381,35 +405,38 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Judges the hosts and the apiservers after a change of the apiservers.
+    /// Checks that neither a node nor the skew among the kube-apiservers breaks a new rule after the kube-apiservers have
+    /// changed.
     fn check_after_apiserver_change(
         &mut self,
-        skew: &Skew<'_>,
-        hop_point: HopPoint,
-        has_moved: bool,
+        skew: &SkewChecker<'_>,
+        upgrade_point: ControlPlaneUpgradePoint,
+        have_nodes_changed: bool,
         are_apiservers_too_far_apart: bool,
-    ) -> Result<(), Broken> {
+    ) -> Result<(), InvalidPlan> {
         for index in 0..self.hosts.len() {
             let host = &mut self.hosts[index];
-            let is_exempt = matches!(hop_point, HopPoint::Half(lo) if host.moves_with_own_apiserver(lo));
-            let added = host.update_broken_rules(skew, has_moved, is_exempt);
+            let is_exempt = matches!(upgrade_point, ControlPlaneUpgradePoint::Half(lo) if host.is_upgraded_with_own_apiserver(lo));
+            let added = host.recheck_and_find_newly_broken_bits(skew, have_nodes_changed, is_exempt);
             if let Some(component) = host
                 .component_too_far_behind(is_exempt)
-                .filter(|_| hop_point != HopPoint::Levelled)
+                .filter(|_| upgrade_point != ControlPlaneUpgradePoint::Levelled)
             {
-                return Err(Broken::Stranded {
+                return Err(InvalidPlan::Stranded {
                     step: self.step,
                     subject: host.name.to_owned(),
                     rule: flags::too_far_behind_rule(component),
                 });
             }
             if let Some((component, bits)) = added {
-                return Err(self
-                    .new_violation_error(self.hosts[index].name, flags::newly_broken_rule(component, bits)));
+                return Err(self.newly_broken_rule_error(
+                    self.hosts[index].name,
+                    flags::newly_broken_rule(component, bits),
+                ));
             }
         }
         if are_apiservers_too_far_apart && !self.are_apart {
-            return Err(self.new_violation_error("kube-apiserver", &rules::apart::APISERVERS));
+            return Err(self.newly_broken_rule_error("kube-apiserver", &rules::apart::APISERVERS));
         }
         self.are_apart = are_apiservers_too_far_apart;
         Ok(())

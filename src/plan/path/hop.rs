@@ -10,13 +10,13 @@ use crate::policy::verdict::Verdict;
 pub struct PathHop {
     pub from: Minor,
     pub to: Minor,
-    /// The verdict that `--target` with that minor would have, with the nodes as they are today.
+    /// The verdict that `--target` would give for the minor `to`, with the nodes as they are today.
     pub verdict: Verdict,
-    /// The keys of the findings that are new at this hop, sorted.
+    /// The keys of the findings that first appear with this control plane upgrade, sorted.
     pub added: Vec<String>,
-    /// Keys of findings that no longer apply, sorted.
+    /// The keys of the findings that applied before this control plane upgrade and no longer do after it, sorted.
     pub resolved: Vec<String>,
-    /// How many earlier findings still apply.
+    /// How many of the findings from before this control plane upgrade still apply after it.
     pub carried: usize,
     pub move_first: Names,
 }

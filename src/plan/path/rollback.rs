@@ -9,23 +9,31 @@ use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, Node};
 use crate::policy::assessment::Assessment;
 use crate::policy::finding::Finding;
-use crate::policy::rules::{self, About, Context};
+use crate::policy::rules::{self, RuleContext, RuleTopic};
 use crate::policy::skew_policy::Policy;
 use crate::policy::verdict::Severity;
 
-/// The single hop of a rollback to `target`; `None` if no kube-apiserver is known.
-pub(super) fn rollback_hop(
+/// The verdict and findings for rolling the control plane back to `target`; `None` if no kube-apiserver is known.
+pub(super) fn evaluate_control_plane_rollback(
     inventory: &Inventory,
     policy: &Policy,
     assessment: &Assessment,
     target: Minor,
 ) -> Option<PathHop> {
-    let (today, newest) = (assessment.apiservers?, Apiservers::newest_binary(inventory)?);
-    let of_today = || assessment.rules.iter().filter(|rule| rule.about == About::Today);
+    let (today, newest) = (
+        assessment.apiservers?,
+        Apiservers::newest_binary_minor(inventory)?,
+    );
+    let of_today = || {
+        assessment
+            .rules
+            .iter()
+            .filter(|rule| rule.about == RuleTopic::Today)
+    };
     let (about_today, about_the_move): (Vec<_>, Vec<_>) = assessment
         .findings
         .iter()
-        .partition(|finding| finding.rule.about == About::Today);
+        .partition(|finding| finding.rule.about == RuleTopic::Today);
     let before = finding_keys(about_today);
     let instances: Vec<Instance> = inventory
         .instances
@@ -34,7 +42,7 @@ pub(super) fn rollback_hop(
         .collect();
     let (nodes, not_judged): (Vec<&Node>, Vec<&Node>) =
         inventory.nodes.iter().partition(|node| node.is_judged());
-    let context = Context {
+    let context = RuleContext {
         inventory,
         nodes: &nodes,
         not_judged: &not_judged,
@@ -52,7 +60,7 @@ pub(super) fn rollback_hop(
         bound_at: Some(target),
     };
     // A new finding about today is caused by the move, and the rules about the move have already reported it.
-    let still = finding_keys(&rules::judge(of_today(), &context));
+    let still = finding_keys(&rules::apply_rules(of_today(), &context));
     let mut after = finding_keys(about_the_move.iter().copied());
     after.extend(still.intersection(&before).cloned());
     let first = about_the_move.iter().filter(|finding| {
@@ -79,7 +87,7 @@ fn finding_keys<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> BTreeSet
     findings.map(|finding| finding.key().into_owned()).collect()
 }
 
-/// An instance after the control plane has gone back to `minor`. An instance that is already older keeps its minor.
+/// A control plane component's instance after the rollback to `minor`. An instance that is already older keeps its minor.
 fn instance_after_rollback(instance: &Instance, minor: Minor) -> Instance {
     let mut instance = instance.clone();
     let goes = instance.component == Component::KubeApiserver || instance.component.is_manager();

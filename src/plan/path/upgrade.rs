@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::hop::PathHop;
-use super::rollback::rollback_hop;
+use super::rollback::evaluate_control_plane_rollback;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
@@ -15,15 +15,16 @@ use crate::platforms;
 use crate::policy::assessment::Assessment;
 use crate::policy::evidence::{Behind, Evidence, Newer, Subject};
 use crate::policy::finding::Finding;
-use crate::policy::node_classes::NodeClasses;
+use crate::policy::node_classes::EquivalentNodeClasses;
 use crate::policy::question::Question;
-use crate::policy::rules::{self, About, Context, Rule};
+use crate::policy::rules::{self, Rule, RuleContext, RuleTopic};
 use crate::policy::skew_policy::Policy;
 use crate::policy::target::TargetAsked;
 use crate::policy::verdict::{Severity, Verdict};
 
-/// The hops to the target; empty if the target is not a hop, or without a server version. `obstacle` is where the plan
-/// for the same target stops.
+/// The verdict and findings for each control plane upgrade on the way to the target, or for the one rollback. Empty if
+/// the target does not change the control plane's minor, or without a server version. `obstacle` is where the plan for
+/// the same target stops.
 pub fn path(
     inventory: &Inventory,
     policy: &Policy,
@@ -33,35 +34,38 @@ pub fn path(
 ) -> Vec<PathHop> {
     let asked = assessment.target.as_ref();
     if let Some(target) = asked.and_then(TargetAsked::rollback) {
-        let mut hops: Vec<PathHop> = rollback_hop(inventory, policy, assessment, target)
+        let mut hops: Vec<PathHop> = evaluate_control_plane_rollback(inventory, policy, assessment, target)
             .into_iter()
             .collect();
         if let Some(obstacle) = obstacle {
-            block_hops_from(&mut hops, obstacle.hop);
+            mark_hops_blocked_from(&mut hops, obstacle.hop);
         }
         return hops;
     }
     let (Some(_), Some(today)) = (asked.and_then(TargetAsked::hop), assessment.apiservers) else {
         return Vec::new();
     };
-    let judge = PathJudge {
+    let judge = UpgradePathEvaluator {
         inventory,
-        classes: NodeClasses::of(inventory, question.rollout.as_deref()),
+        classes: EquivalentNodeClasses::group_nodes_with_same_skew_results(
+            inventory,
+            question.rollout.as_deref(),
+        ),
         policy,
         question,
         assessment,
         today,
     };
-    let mut hops = judge.judge_hops(today);
+    let mut hops = judge.evaluate_each_control_plane_upgrade(today);
     if let Some(obstacle) = obstacle {
-        block_hops_from(&mut hops, obstacle.hop);
+        mark_hops_blocked_from(&mut hops, obstacle.hop);
     }
     hops
 }
 
-/// Marks the hop to `first_blocked_minor` and all later hops as blocked, because the plan stops there. Without `first_blocked_minor`, only the last
-/// hop is marked.
-fn block_hops_from(hops: &mut [PathHop], first_blocked_minor: Option<Minor>) {
+/// Marks the control plane upgrade to `first_blocked_minor` and all later ones as blocked, because the plan stops there.
+/// Without `first_blocked_minor`, only the last one is marked.
+fn mark_hops_blocked_from(hops: &mut [PathHop], first_blocked_minor: Option<Minor>) {
     let last = hops.last().map(|hop| hop.to);
 
     let mut is_first = true;
@@ -82,18 +86,18 @@ fn block_hops_from(hops: &mut [PathHop], first_blocked_minor: Option<Minor>) {
     }
 }
 
-/// Applies the rules to each hop.
-struct PathJudge<'a> {
+/// Applies the skew rules to each control plane upgrade on the way to the target, as if no node were upgraded.
+struct UpgradePathEvaluator<'a> {
     inventory: &'a Inventory,
-    classes: NodeClasses<'a>,
+    classes: EquivalentNodeClasses<'a>,
     policy: &'a Policy,
     question: &'a Question,
     assessment: &'a Assessment,
     today: Apiservers,
 }
 
-impl PathJudge<'_> {
-    fn judge_hops(&self, today: Apiservers) -> Vec<PathHop> {
+impl UpgradePathEvaluator<'_> {
+    fn evaluate_each_control_plane_upgrade(&self, today: Apiservers) -> Vec<PathHop> {
         let columns = &self.assessment.columns;
         let mut at = (self.inventory.instances.clone(), today);
         let mut before = index_by_key(self.findings_about_today(&at.0, today));
@@ -106,7 +110,7 @@ impl PathJudge<'_> {
             let mut after = index_by_key(self.findings_for_target(&at.0, at.1, target));
             let from = at.1.lo;
             at = (
-                self.control_plane_at(to),
+                self.control_plane_after_upgrade_to(to),
                 Apiservers {
                     lo: to,
                     hi: to.max(today.hi),
@@ -120,11 +124,11 @@ impl PathJudge<'_> {
             hops.push(PathHop {
                 from,
                 to,
-                verdict: self.verdict(&as_target, target.is_some()),
-                added: self.keys_only_in(&after, &before),
-                resolved: self.keys_only_in(&before, &after),
+                verdict: self.verdict_from_findings(&as_target, target.is_some()),
+                added: self.finding_keys_only_in_first(&after, &before),
+                resolved: self.finding_keys_only_in_first(&before, &after),
                 carried: carried
-                    .map(|(key, finding)| self.finding_keys_for_whole_node_class(key, finding).count())
+                    .map(|(key, finding)| self.expand_key_to_identical_nodes(key, finding).count())
                     .sum(),
                 move_first: self.nodes_to_upgrade_first(&as_target),
             });
@@ -133,42 +137,46 @@ impl PathJudge<'_> {
         hops
     }
 
-    /// The keys of the findings in `some` that are not in `others`, sorted.
-    fn keys_only_in(&self, some: &FindingsByKey, others: &FindingsByKey) -> Vec<String> {
-        let only = some.iter().filter(|(key, _)| !others.contains_key(*key));
+    /// The keys of the findings in `first` that are not in `second`, sorted.
+    fn finding_keys_only_in_first(&self, first: &FindingsByKey, second: &FindingsByKey) -> Vec<String> {
+        let only = first.iter().filter(|(key, _)| !second.contains_key(*key));
         let mut keys: Vec<String> = only
-            .flat_map(|(key, finding)| self.finding_keys_for_whole_node_class(key, finding))
+            .flat_map(|(key, finding)| self.expand_key_to_identical_nodes(key, finding))
             .collect();
         keys.sort_unstable();
         keys
     }
 
-    /// The keys that a finding stands for: one for each node of its class if the key names a node, else only `key`.
-    fn finding_keys_for_whole_node_class<'k>(
+    /// The keys that a finding stands for. Identical nodes are checked only once, so a key that names a node gives one
+    /// key for each node like it. Any other gives only `key`.
+    fn expand_key_to_identical_nodes<'k>(
         &'k self,
         key: &'k str,
         finding: &'k Finding,
     ) -> impl Iterator<Item = String> + 'k {
-        let node = finding.node_in_key();
+        let node = finding.node_name_appended_to_key();
         let itself = node.is_none().then(|| key.to_owned()).into_iter();
         let of_class = node
             .into_iter()
-            .flat_map(|node| self.classes.names_in_class_of(node));
-        itself.chain(of_class.map(|node| finding.rule.key_with(node)))
+            .flat_map(|node| self.classes.node_names_in_class_of(node));
+        itself.chain(of_class.map(|node| finding.rule.finding_key_with_suffix(node)))
     }
 
     fn findings_about_today(&self, instances: &[Instance], apiservers: Apiservers) -> Vec<Finding> {
-        self.apply_rules(instances, apiservers, None, |rule| rule.about == About::Today)
+        self.apply_rules(instances, apiservers, None, |rule| rule.about == RuleTopic::Today)
     }
 
-    /// The findings about a move to `target` with this control plane.
+    /// The findings about an upgrade to `target`, for a control plane that consists of `instances`. Findings about the
+    /// current state are left out.
     fn findings_for_target(
         &self,
         instances: &[Instance],
         apiservers: Apiservers,
         target: Option<Minor>,
     ) -> Vec<Finding> {
-        self.apply_rules(instances, apiservers, target, |rule| rule.about != About::Today)
+        self.apply_rules(instances, apiservers, target, |rule| {
+            rule.about != RuleTopic::Today
+        })
     }
 
     fn apply_rules(
@@ -178,7 +186,7 @@ impl PathJudge<'_> {
         target: Option<Minor>,
         is_wanted: impl Fn(&Rule) -> bool,
     ) -> Vec<Finding> {
-        let context = Context {
+        let context = RuleContext {
             inventory: self.inventory,
             nodes: &self.classes.first,
             not_judged: &self.classes.not_judged,
@@ -197,16 +205,16 @@ impl PathJudge<'_> {
             bound_at: (apiservers != self.today).then_some(apiservers.lo),
         };
         let rules = self.assessment.rules.iter().filter(|rule| is_wanted(rule));
-        rules::judge(rules, &context)
+        rules::apply_rules(rules, &context)
     }
 
-    /// The control plane after all kube-apiservers have reached `minor`, and the managers have followed. An instance that
-    /// is newer keeps its minor, and so does a manager whose version the platform chooses.
-    fn control_plane_at(&self, minor: Minor) -> Vec<Instance> {
+    /// The control plane after all kube-apiservers have reached `minor`, and the controller managers and schedulers have
+    /// followed. An instance that is newer keeps its minor, and so does one whose version the platform chooses.
+    fn control_plane_after_upgrade_to(&self, minor: Minor) -> Vec<Instance> {
         let instances = self.inventory.instances.iter().cloned();
         let moved = instances.map(|mut instance| {
             let follows =
-                platforms::terms_if_platform_chooses_version(instance.component, self.inventory).is_none();
+                platforms::as_platform_chosen_cloud_manager(instance.component, self.inventory).is_none();
             if let (true, Some(effective)) = (follows, instance.effective()) {
                 let binary = instance.version.as_ref().map_or(effective, Version::minor);
                 if binary < minor {
@@ -220,16 +228,22 @@ impl PathJudge<'_> {
         moved.collect()
     }
 
-    /// The nodes that must be upgraded first, by the findings that block a hop. The host of a blocking manager need not
-    /// move.
+    /// The nodes that must be upgraded before the control plane, according to the blockers among `findings`. A node is
+    /// not listed for a blocking controller manager or scheduler on it.
     fn nodes_to_upgrade_first(&self, findings: &[Finding]) -> Names {
         let forbidding = findings
             .iter()
-            .filter(|finding| finding.rule.about == About::Target && finding.severity == Severity::Blocker)
+            .filter(|finding| {
+                finding.rule.about == RuleTopic::Target && finding.severity == Severity::Blocker
+            })
             .filter(|finding| !finding.rule.component.is_some_and(Component::is_manager));
         let mut names: Vec<String> = Vec::new();
-        let with_its_class =
-            |node: &str| -> Vec<String> { self.classes.names_in_class_of(node).map(str::to_owned).collect() };
+        let with_its_class = |node: &str| -> Vec<String> {
+            self.classes
+                .node_names_in_class_of(node)
+                .map(str::to_owned)
+                .collect()
+        };
         for evidence in forbidding.map(|finding| &finding.evidence) {
             match evidence {
                 Evidence::Behind(Behind { groups, .. }) | Evidence::Newer(Newer { groups, .. }) => {
@@ -247,16 +261,17 @@ impl PathJudge<'_> {
         names.into()
     }
 
-    /// The verdict that `--target` with this minor would have, from the findings about the move.
-    fn verdict(&self, findings: &[Finding], is_target: bool) -> Verdict {
+    /// The verdict that `--target` would give for one minor on the way, from the `findings` about the upgrade to it and
+    /// those about today. It is never ready unless `is_valid_target`.
+    fn verdict_from_findings(&self, findings: &[Finding], is_valid_target: bool) -> Verdict {
         let today = self.assessment.findings.iter();
-        let today = today.filter(|finding| finding.rule.about == About::Today);
+        let today = today.filter(|finding| finding.rule.about == RuleTopic::Today);
         if today
             .chain(findings)
             .any(|finding| finding.severity == Severity::Blocker)
         {
             Verdict::Blocked
-        } else if !is_target || self.assessment.gaps.iter().any(|gap| gap.required) {
+        } else if !is_valid_target || self.assessment.gaps.iter().any(|gap| gap.required) {
             Verdict::Unknown
         } else {
             Verdict::Ready
@@ -264,7 +279,7 @@ impl PathJudge<'_> {
     }
 }
 
-/// Findings by their keys; one finding covers all nodes of its class.
+/// Findings by their keys. A finding about one node stands for all nodes that are identical to it.
 type FindingsByKey = BTreeMap<String, Finding>;
 
 fn index_by_key(findings: Vec<Finding>) -> FindingsByKey {
@@ -280,17 +295,17 @@ mod tests {
     use crate::inventory::{InstanceSource, Kubelet, Node};
     use crate::policy::evaluate_with_rules;
     use crate::policy::evidence::{Evidence, Nodes};
-    use crate::policy::rules::Allows;
+    use crate::policy::rules::AllowedSkew;
 
     /// A rule about the target, only for this test: with an even minor of kube-apiserver, no node may run an odd minor.
     static NO_ODD_NODES: Rule = Rule {
         name: "version-skew/no-odd-nodes",
         component: None,
         severities: &[Severity::Blocker],
-        about: About::Target,
+        about: RuleTopic::Target,
         what: "Nodes at an odd minor below an even target.",
         why: "A rule that is added is right on the path by itself.",
-        allows: Allows::InWords("No node at an odd minor below an even target."),
+        allows: AllowedSkew::InWords("No node at an odd minor below an even target."),
         remedy: "Upgrade these nodes.",
         source: "https://kubernetes.io/releases/version-skew-policy/",
         judge: |_, context| {

@@ -2,28 +2,32 @@
 
 use foldhash::HashMap;
 
-use super::groups::{DaemonSet, Follows, NodeClass, NodeGroup, Profile, Subproblem};
+use super::groups::{DaemonSet, IdenticalNodeClass, NodeGroup, NodeProfile, Subproblem, UpgradedWith};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{Instance, Inventory, KubeProxy, Node, ProxyUnit, Unread, Workload};
-use crate::plan::node_groups::NewestInGroup;
-use crate::plan::options::{PlanOptions, Settings};
-use crate::platforms::{self, Carried, Spec};
+use crate::inventory::{
+    Instance, Inventory, KubeProxy, Node, ProxyUpgradeUnit, UnreadVersionEffect, Workload,
+};
+use crate::plan::node_groups::NewestKubeletByPool;
+use crate::plan::options::{PlanOptions, PlanSettings};
+use crate::platforms::{self, AutomaticUpgrades, PlatformSpec};
 
-pub(crate) struct Problem {
-    pub(crate) platform: &'static Spec,
-    /// Today's effective minors of the apiservers.
+pub(crate) struct PlanningProblem {
+    pub(crate) platform: &'static PlatformSpec,
+    /// The oldest and the newest minor of today's kube-apiservers. An emulated version counts in place of the binary's.
     pub(crate) today: Apiservers,
-    /// The highest minCompatibility that is reported today.
+    /// The highest `--min-compatibility-version` that a kube-apiserver reports today.
     pub(crate) min_compatibility: Option<Minor>,
     /// The apiservers with a known version.
     pub(crate) apiservers: Vec<Apiserver>,
-    /// The judged managers, in the order of the inventory.
+    /// The controller managers and schedulers that the skew policy is applied to, in the order of the inventory.
     pub(crate) managers: Vec<Manager>,
-    /// The nodes, the kube-proxies without a node and the kube-proxy workloads, in independent subproblems.
+    /// The nodes, the kube-proxies without a node and the kube-proxy workloads, split into parts that can be planned
+    /// independently.
     pub(crate) subproblems: Vec<Subproblem>,
-    /// The indexes of nodes that cannot be planned.
+    /// The indexes in the inventory of the nodes that get no step, because their kubelet version, or a required
+    /// kube-proxy version, is unknown.
     pub(crate) unplanned: Vec<usize>,
 }
 
@@ -34,7 +38,7 @@ pub(crate) struct Apiserver {
     pub(crate) effective: Minor,
 }
 
-/// A controller-manager, scheduler or cloud-controller-manager that is judged.
+/// A kube-controller-manager, kube-scheduler or cloud-controller-manager that the skew policy is applied to.
 #[derive(Clone)]
 pub(crate) struct Manager {
     pub(crate) component: Component,
@@ -44,53 +48,69 @@ pub(crate) struct Manager {
     pub(crate) is_chosen: bool,
 }
 
-impl Problem {
+impl PlanningProblem {
     /// Converts `inventory` into the planner's input; `None` if no apiserver's version is known.
-    pub(crate) fn of(inventory: &Inventory, options: &PlanOptions, settings: Settings) -> Option<Self> {
-        let apiservers: Vec<Apiserver> = inventory.instances.iter().filter_map(judged_apiserver).collect();
+    pub(crate) fn of(
+        inventory: &Inventory,
+        flags: &PlanOptions,
+        flags_with_defaults: PlanSettings,
+    ) -> Option<Self> {
+        let apiservers: Vec<Apiserver> = inventory
+            .instances
+            .iter()
+            .filter_map(as_checked_apiserver)
+            .collect();
         let today = Apiservers::span(apiservers.iter().map(|a| a.effective))?;
         // Emulation steps come before all hops: until an apiserver needs a new binary.
         let before_hops = apiservers.iter().map(|a| a.binary.max(a.effective)).min()?;
-        let carried = Carried::of(inventory);
-        let mut daemon_sets = DaemonSets::of(inventory, &carried);
+        let carried = AutomaticUpgrades::of(inventory);
+        let mut daemon_sets = KubeProxyDaemonSets::find_in_inventory(inventory, &carried);
         let mut classes = NodeClasses::default();
         let mut unplanned = Vec::new();
-        let rollout = options.rollout_names();
-        let newest = NewestInGroup::of(inventory, settings.groups_by_owner);
+        let rollout = flags.rollout_node_names();
+        let newest = NewestKubeletByPool::of(inventory, flags_with_defaults.groups_by_owner);
         for (index, node) in inventory.nodes.iter().enumerate().filter(|(_, n)| n.is_judged()) {
-            let mut profile = profile_of_node(node, index, &mut daemon_sets, carried.moves_node(node));
+            let mut profile = profile_node_and_record_its_proxy_pods(
+                node,
+                index,
+                &mut daemon_sets,
+                carried.upgrades_node_with_control_plane(node),
+            );
             profile.floor = newest
                 .newest_in_pool_of(node)
                 .filter(|&newest| Some(newest) > profile.kubelet);
-            profile.in_rollout = rollout.contains_node(node) || options.unfinished.nodes.contains(&node.name);
+            profile.in_rollout = rollout.contains_node(node) || flags.unfinished.nodes.contains(&node.name);
             if profile.is_planned
-                && settings.whole_pools.includes_pool_of(node)
-                && !stays_at_apiserver_minor(&profile, before_hops)
+                && flags_with_defaults.whole_pools.includes_pool_of(node)
+                && !always_upgrades_with_own_apiserver(&profile, before_hops)
             {
                 profile.pool.clone_from(&node.pool);
             }
             if !profile.is_planned {
                 unplanned.push(index);
             }
-            classes.count_in_class(profile).nodes.push(index);
+            classes.count_node_and_get_its_class(profile).nodes.push(index);
         }
         for proxy in &inventory.stray_proxies {
-            let daemon_set = daemon_sets.daemon_set_of(proxy);
+            let daemon_set = daemon_sets.daemon_set_index_of(proxy);
             if let (Some(daemon_set), Some(node)) = (daemon_set, &proxy.node) {
                 daemon_sets.all[daemon_set].unlisted.push(node.clone());
             }
             let Some(minor) = proxy_minor(proxy) else { continue };
-            let profile = Profile {
+            let profile = NodeProfile {
                 statics: daemon_set.is_none().then_some(minor).into_iter().collect(),
                 pods: daemon_set
                     .map(|daemon_set| (daemon_set, minor))
                     .into_iter()
                     .collect(),
-                ..Profile::empty()
+                ..NodeProfile::empty()
             };
-            classes.count_in_class(profile).stray.push(proxy.pod.clone());
+            classes
+                .count_node_and_get_its_class(profile)
+                .stray
+                .push(proxy.pod.clone());
         }
-        let groups = group_classes(classes.all);
+        let groups = node_groups_from_classes(classes.all);
         let mut daemon_sets = daemon_sets.all;
         for (daemon_set, minor) in groups
             .iter()
@@ -107,12 +127,12 @@ impl Problem {
         }
         let subproblems = split_into_subproblems(groups, daemon_sets);
         Some(Self {
-            platform: Spec::of(inventory),
+            platform: PlatformSpec::that_upgrades_control_plane(inventory),
             today,
             min_compatibility: inventory.min_compatibility,
             apiservers,
             managers: (inventory.instances.iter())
-                .filter_map(|it| judged_manager(it, inventory))
+                .filter_map(|it| as_checked_controller_or_scheduler(it, inventory))
                 .collect(),
             subproblems,
             unplanned,
@@ -120,15 +140,17 @@ impl Problem {
     }
 }
 
-/// Whether a node is a control-plane machine that the hops keep at its apiserver's minor, so that no roll of its pool
-/// concerns it. `oldest_apiserver_before_hops` is the oldest apiserver after the emulation steps, which move no machine: beside a binary
-/// of 1.34 that emulates 1.33, kubelet 1.34 keeps up and kubelet 1.33 does not.
-fn stays_at_apiserver_minor(profile: &Profile, oldest_apiserver_before_hops: Minor) -> bool {
-    matches!(profile.follows, Follows::Apiserver(own) if profile.version_today() >= Some(own.max(oldest_apiserver_before_hops)))
+/// Whether a node is a control-plane machine that every control plane upgrade keeps at its kube-apiserver's minor, so
+/// that no upgrade of its pool concerns it. `oldest_apiserver_binary_minor` is the oldest kube-apiserver after the steps
+/// that only raise the emulated version, which upgrade no machine: beside a binary of 1.34 that emulates 1.33, kubelet
+/// 1.34 keeps up and kubelet 1.33 does not.
+fn always_upgrades_with_own_apiserver(profile: &NodeProfile, oldest_apiserver_binary_minor: Minor) -> bool {
+    matches!(profile.follows, UpgradedWith::Apiserver(own) if profile.common_component_minor_today() >= Some(own.max(oldest_apiserver_binary_minor)))
 }
 
-/// Makes one group of each class. The classes of a pool that is rolled as a whole share a group.
-fn group_classes(classes: Vec<NodeClass>) -> Vec<NodeGroup> {
+/// Turns classes of identical nodes into the groups that are upgraded in one step. Each class is a group of its own,
+/// except that the classes of a pool that is upgraded as a whole share one.
+fn node_groups_from_classes(classes: Vec<IdenticalNodeClass>) -> Vec<NodeGroup> {
     let mut groups: Vec<NodeGroup> = Vec::new();
     let mut of_pool: HashMap<String, usize> = HashMap::default();
     for class in classes {
@@ -137,7 +159,7 @@ fn group_classes(classes: Vec<NodeClass>) -> Vec<NodeGroup> {
             groups[known].add_node_class(class);
         } else {
             of_pool.extend(pool.map(|pool| (pool, groups.len())));
-            groups.push(NodeGroup::new(class));
+            groups.push(NodeGroup::with_single_class(class));
         }
     }
     for group in &mut groups {
@@ -147,7 +169,8 @@ fn group_classes(classes: Vec<NodeClass>) -> Vec<NodeGroup> {
     groups
 }
 
-/// Splits groups and DaemonSets into independent subproblems.
+/// Splits node groups and kube-proxy DaemonSets into parts that can be planned independently, because no DaemonSet has
+/// pods in two of them.
 fn split_into_subproblems(groups: Vec<NodeGroup>, daemon_sets: Vec<DaemonSet>) -> Vec<Subproblem> {
     let mut parent: Vec<usize> = (0..daemon_sets.len()).collect();
     let root = |parent: &[usize], mut daemon_set: usize| {
@@ -210,7 +233,7 @@ fn split_into_subproblems(groups: Vec<NodeGroup>, daemon_sets: Vec<DaemonSet>) -
     subproblems
 }
 
-fn judged_apiserver(instance: &Instance) -> Option<Apiserver> {
+fn as_checked_apiserver(instance: &Instance) -> Option<Apiserver> {
     let effective = instance.effective()?;
     (instance.judged && instance.component == Component::KubeApiserver).then(|| Apiserver {
         binary: instance.version.as_ref().map_or(effective, Version::minor),
@@ -218,28 +241,29 @@ fn judged_apiserver(instance: &Instance) -> Option<Apiserver> {
     })
 }
 
-fn judged_manager(instance: &Instance, inventory: &Inventory) -> Option<Manager> {
+fn as_checked_controller_or_scheduler(instance: &Instance, inventory: &Inventory) -> Option<Manager> {
     (instance.judged && instance.component.is_manager()).then_some(Manager {
         component: instance.component,
         name: instance.name.clone(),
         minor: instance.effective()?,
-        is_chosen: platforms::terms_if_platform_chooses_version(instance.component, inventory).is_some(),
+        is_chosen: platforms::as_platform_chosen_cloud_manager(instance.component, inventory).is_some(),
     })
 }
 
-/// The classes of nodes, indexed by the versions that they run.
+/// Collects nodes into classes. The nodes of a class run the same versions and are upgraded in the same way.
 #[derive(Default)]
 struct NodeClasses {
-    all: Vec<NodeClass>,
-    known: HashMap<Profile, usize>,
+    all: Vec<IdenticalNodeClass>,
+    known: HashMap<NodeProfile, usize>,
 }
 
 impl NodeClasses {
-    /// Counts a node or a pod, and returns its class.
-    fn count_in_class(&mut self, profile: Profile) -> &mut NodeClass {
+    /// Adds 1 to the size of the class of nodes with this `profile`, which is created if it is new, and returns that
+    /// class.
+    fn count_node_and_get_its_class(&mut self, profile: NodeProfile) -> &mut IdenticalNodeClass {
         let all = &mut self.all;
         let index = *self.known.entry(profile).or_insert_with_key(|profile| {
-            all.push(NodeClass::new(profile.clone(), 0));
+            all.push(IdenticalNodeClass::new(profile.clone(), 0));
             all.len() - 1
         });
         all[index].size += 1;
@@ -247,12 +271,20 @@ impl NodeClasses {
     }
 }
 
-fn profile_of_node(node: &Node, index: usize, daemon_sets: &mut DaemonSets, is_replaced: bool) -> Profile {
+fn profile_node_and_record_its_proxy_pods(
+    node: &Node,
+    node_index: usize,
+    daemon_sets: &mut KubeProxyDaemonSets,
+    is_upgraded_by_platform: bool,
+) -> NodeProfile {
     let kubelet = node.kubelet.version.as_ref().map(Version::minor);
     let mut statics = Vec::new();
     let mut pods = Vec::new();
     for proxy in &node.proxies {
-        match (proxy_minor(proxy), daemon_sets.record_pod_on_node(proxy, index)) {
+        match (
+            proxy_minor(proxy),
+            daemon_sets.record_pod_and_get_daemon_set_index(proxy, node_index),
+        ) {
             (Some(minor), Some(daemon_set)) => pods.push((daemon_set, minor)),
             (Some(minor), None) => statics.push(minor),
             (None, _) => {}
@@ -262,24 +294,25 @@ fn profile_of_node(node: &Node, index: usize, daemon_sets: &mut DaemonSets, is_r
     statics.dedup();
     pods.sort_unstable();
     pods.dedup();
-    let is_unread =
-        |proxy: &KubeProxy| proxy_minor(proxy).is_none() && proxy.unread == Some(Unread::Required);
+    let is_unread = |proxy: &KubeProxy| {
+        proxy_minor(proxy).is_none() && proxy.unread == Some(UnreadVersionEffect::Required)
+    };
     let own_apiserver = node.binding.and_then(|binding| binding.apiserver);
     let is_unread_static =
-        |proxy: &KubeProxy| proxy.unit == ProxyUnit::Static && proxy_minor(proxy).is_none();
-    Profile {
+        |proxy: &KubeProxy| proxy.unit == ProxyUpgradeUnit::Static && proxy_minor(proxy).is_none();
+    NodeProfile {
         kubelet,
         statics,
         pods,
         is_planned: kubelet.is_some() && !node.proxies.iter().any(is_unread),
         follows: match own_apiserver {
-            _ if kubelet.is_none() => Follows::Nothing,
-            Some(minor) => Follows::Apiserver(minor),
-            None if is_replaced => Follows::Platform,
-            None => Follows::Nothing,
+            _ if kubelet.is_none() => UpgradedWith::Nothing,
+            Some(minor) => UpgradedWith::Apiserver(minor),
+            None if is_upgraded_by_platform => UpgradedWith::Platform,
+            None => UpgradedWith::Nothing,
         },
         is_unsure: own_apiserver.is_some() && node.proxies.iter().any(is_unread_static),
-        ..Profile::empty()
+        ..NodeProfile::empty()
     }
 }
 
@@ -288,13 +321,16 @@ fn proxy_minor(proxy: &KubeProxy) -> Option<Minor> {
 }
 
 /// The kube-proxy workloads of a cluster, sorted by name.
-pub(crate) struct DaemonSets {
+pub(crate) struct KubeProxyDaemonSets {
     pub(crate) all: Vec<DaemonSet>,
     by_workload: HashMap<Workload, usize>,
 }
 
-impl DaemonSets {
-    pub(crate) fn of(inventory: &Inventory, carried: &Carried<'_>) -> Self {
+impl KubeProxyDaemonSets {
+    pub(crate) fn find_in_inventory(
+        inventory: &Inventory,
+        automatic_upgrades: &AutomaticUpgrades<'_>,
+    ) -> Self {
         let judged = inventory.nodes.iter().filter(|node| node.is_judged());
         let on_nodes = judged.flat_map(|node| node.proxies.iter().map(move |proxy| (proxy, Some(node))));
         let strays = inventory.stray_proxies.iter().map(|proxy| (proxy, None));
@@ -302,7 +338,7 @@ impl DaemonSets {
         for (proxy, node) in on_nodes.chain(strays) {
             if let Some(workload) = proxy.workload() {
                 let known = follows.entry(workload).or_default();
-                *known = *known || carried.moves_pod(proxy, node);
+                *known = *known || automatic_upgrades.updates_pod_with_control_plane(proxy, node);
             }
         }
         let mut workloads: Vec<Workload> = follows.keys().cloned().collect();
@@ -323,7 +359,7 @@ impl DaemonSets {
         for node in inventory.nodes.iter().filter(|node| node.excluded) {
             for proxy in &node.proxies {
                 let daemon_set = daemon_sets
-                    .daemon_set_of(proxy)
+                    .daemon_set_index_of(proxy)
                     .and_then(|daemon_set| daemon_sets.all.get_mut(daemon_set));
                 if let Some(daemon_set) =
                     daemon_set.filter(|daemon_set| daemon_set.excluded.last() != Some(&node.name))
@@ -335,16 +371,20 @@ impl DaemonSets {
         daemon_sets
     }
 
-    pub(crate) fn daemon_set_of(&self, proxy: &KubeProxy) -> Option<usize> {
+    pub(crate) fn daemon_set_index_of(&self, proxy: &KubeProxy) -> Option<usize> {
         self.by_workload.get(&proxy.workload()?).copied()
     }
 
-    /// Records that the DaemonSet of `proxy` has a pod on `node`, and returns the DaemonSet's index; `None` for a static
-    /// pod.
-    pub(crate) fn record_pod_on_node(&mut self, proxy: &KubeProxy, node: usize) -> Option<usize> {
-        let daemon_set = self.daemon_set_of(proxy)?;
-        if self.all[daemon_set].nodes.last() != Some(&node) {
-            self.all[daemon_set].nodes.push(node);
+    /// Records that the DaemonSet of `proxy` has a pod on the node at `node_index`, and returns the DaemonSet's index;
+    /// `None` for a static pod.
+    pub(crate) fn record_pod_and_get_daemon_set_index(
+        &mut self,
+        proxy: &KubeProxy,
+        node_index: usize,
+    ) -> Option<usize> {
+        let daemon_set = self.daemon_set_index_of(proxy)?;
+        if self.all[daemon_set].nodes.last() != Some(&node_index) {
+            self.all[daemon_set].nodes.push(node_index);
         }
         Some(daemon_set)
     }

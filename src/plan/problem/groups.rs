@@ -4,122 +4,129 @@
 
 use std::collections::BTreeMap;
 
-use super::group_version::GroupVersion;
+use super::group_version::NodeGroupVersion;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Workload};
 
-/// The minor that all of a group or a DaemonSet runs; `None` while it still has today's mix of versions.
+/// The minor that a whole node group or DaemonSet runs at some point of a plan; `None` while it still has today's mix of
+/// versions.
 pub(crate) type PlannedVersion = Option<Minor>;
 
-/// Groups and DaemonSets that affect each other, and nothing outside.
+/// A part of the cluster that can be planned by itself: node groups and kube-proxy DaemonSets that affect each other, and
+/// nothing outside.
 #[derive(Default)]
 pub(crate) struct Subproblem {
     pub(crate) groups: Vec<NodeGroup>,
-    /// The kube-proxy DaemonSets of the subproblem, sorted by name.
+    /// The kube-proxy DaemonSets in this part of the cluster, sorted by name.
     pub(crate) daemon_sets: Vec<DaemonSet>,
 }
 
 pub(crate) struct DaemonSet {
     pub(crate) workload: Workload,
-    /// The indexes of the judged nodes with the DaemonSet's pods, ascending.
+    /// The indexes in the inventory of the nodes that run the DaemonSet's pods, ascending. Nodes that the check leaves
+    /// out are not among them.
     pub(crate) nodes: Vec<usize>,
     /// The nodes that the DaemonSet's pods name, and that are not in the list of nodes.
     pub(crate) unlisted: Vec<String>,
-    /// The excluded nodes with the DaemonSet's pods.
+    /// The names of the nodes that run the DaemonSet's pods, but that `--exclude` leaves out.
     pub(crate) excluded: Vec<String>,
     /// The oldest and the newest minor of the DaemonSet's pods; `None` if none was read.
     pub(crate) span: Option<(Minor, Minor)>,
-    /// Whether the platform sets the DaemonSet to the new minor at the end of each hop, whatever it ran before.
+    /// Whether the platform sets the DaemonSet to the new minor at the end of each control plane upgrade, whatever it ran
+    /// before.
     pub(crate) follows: bool,
 }
 
-/// The properties of a DaemonSet that decide its moves.
+/// The properties of a kube-proxy DaemonSet that decide how it can be updated. DaemonSets that agree in them are planned
+/// alike.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) struct DaemonSetShape {
     /// The oldest and the newest minor of the DaemonSet's pods.
     span: Option<(Minor, Minor)>,
-    /// Whether the platform updates the DaemonSet in each hop.
+    /// Whether the platform updates the DaemonSet in each control plane upgrade.
     follows: bool,
 }
 
 impl DaemonSet {
-    pub(crate) const fn shape(&self) -> DaemonSetShape {
+    pub(crate) const fn planning_properties(&self) -> DaemonSetShape {
         DaemonSetShape {
             span: self.span,
             follows: self.follows,
         }
     }
 
-    /// The minor that all pods of the DaemonSet run today; `None` if they differ or are unread.
-    pub(crate) fn version_today(&self) -> PlannedVersion {
+    /// The minor that all pods of the DaemonSet run today; `None` if they differ or are unknown.
+    pub(crate) fn common_pod_minor_today(&self) -> PlannedVersion {
         self.span.and_then(|(low, high)| (low == high).then_some(low))
     }
 
     /// The oldest and the newest minor of the DaemonSet's pods at `version`.
-    pub(crate) fn minor_range_at(&self, version: PlannedVersion) -> Option<(Minor, Minor)> {
+    pub(crate) fn pod_minor_range_at(&self, version: PlannedVersion) -> Option<(Minor, Minor)> {
         let (low, high) = self.span?;
         Some((version.unwrap_or(low), version.unwrap_or(high)))
     }
 }
 
-/// Nodes that are rolled together, or kube-proxies without a listed node.
+/// Nodes that are upgraded together in one step, or kube-proxy pods whose node is not in the node list.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(crate) struct NodeGroup {
     start: PlannedVersion,
-    /// The group's nodes, in classes of equal versions. Only a pool that is rolled as a whole has several classes.
-    pub(crate) classes: Vec<NodeClass>,
-    /// The indexes in the subproblem of the DaemonSets that have pods on this group, ascending.
+    /// The group's nodes, in classes of equal versions. Only a pool that is upgraded as a whole has several classes.
+    pub(crate) classes: Vec<IdenticalNodeClass>,
+    /// The kube-proxy DaemonSets that have pods on these nodes, as ascending indexes in [`Subproblem::daemon_sets`].
     pub(crate) daemon_sets: Vec<usize>,
-    /// Whether a step may roll the group.
+    /// Whether the plan may upgrade these nodes. False if a required version is unknown, and for pods without a node.
     pub(crate) is_planned: bool,
-    /// What upgrades the whole group besides a roll; `None` if the group is mixed, so that a hop may move only a part of
-    /// it.
-    pub(crate) follows: Option<Follows>,
-    /// Whether [`Self::reduced_to_daemon_set`] has left out some of the group's DaemonSets. A roll that looks needless
-    /// here may be needed for one of them.
+    /// What upgrades these nodes without a step of their own, during a control plane upgrade; `None` if that differs
+    /// within the group.
+    pub(crate) follows: Option<UpgradedWith>,
+    /// Whether this is a simplified copy of a group that lacks some of its kube-proxy DaemonSets (see
+    /// [`Self::with_pods_of_only_one_daemon_set`]). A node upgrade that looks needless here may be needed for one of
+    /// them.
     pub(crate) is_partial: bool,
 }
 
-/// What moves nodes in a hop.
+/// What upgrades a node during a control plane upgrade, without a step of its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Follows {
+pub(crate) enum UpgradedWith {
     Nothing,
-    /// The nodes' own apiserver, which runs this minor today. They move with it while they run the same minor.
+    /// The node is upgraded with the kube-apiserver that runs on it, as long as both run the same minor. The value is
+    /// that kube-apiserver's minor today.
     Apiserver(Minor),
-    /// The platform upgrades the nodes, in or right after each hop.
+    /// The platform upgrades the nodes, in or right after each control plane upgrade.
     Platform,
 }
 
 /// Nodes that run the same versions.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub(crate) struct NodeClass {
-    pub(crate) profile: Profile,
-    /// The number of nodes, and of kube-proxy pods without a listed node, in the class.
+pub(crate) struct IdenticalNodeClass {
+    pub(crate) profile: NodeProfile,
+    /// The number of nodes in the class. A kube-proxy pod whose node is not in the node list counts as one.
     pub(crate) size: u64,
-    /// The indexes of the nodes, ascending.
+    /// The indexes of the class's nodes in the inventory, ascending.
     pub(crate) nodes: Vec<usize>,
-    /// Pods of kube-proxies without a listed node.
+    /// The names of the kube-proxy pods whose node is not in the node list.
     pub(crate) stray: Vec<String>,
 }
 
-impl NodeClass {
-    pub(crate) const fn new(profile: Profile, size: u64) -> Self {
+impl IdenticalNodeClass {
+    pub(crate) const fn new(profile: NodeProfile, node_count: u64) -> Self {
         Self {
             profile,
-            size,
+            size: node_count,
             nodes: Vec::new(),
             stray: Vec::new(),
         }
     }
 
-    /// For control-plane machines, the lowest minor at which a roll can bind them to their apiserver: 1.33 for kubelet
-    /// 1.31 beside kube-apiserver 1.33.
+    /// For control-plane machines, the lowest minor that they must be upgraded to, so that from then on they follow the
+    /// kube-apiserver on them: 1.33 for kubelet 1.31 beside kube-apiserver 1.33. `None` for other nodes.
     ///
-    /// For kubelet 1.33 with an unread static kube-proxy it is 1.34. A roll to 1.33 finds nothing to change on that node
-    /// and skips it, so its kube-proxy stays unknown.
-    pub(crate) fn lowest_minor_to_follow_apiserver(&self) -> Option<Minor> {
+    /// For kubelet 1.33 with a static kube-proxy of unknown version it is 1.34. An upgrade to 1.33 finds nothing to
+    /// change on that node and skips it, so its kube-proxy stays unknown.
+    pub(crate) fn minor_to_catch_up_with_own_apiserver(&self) -> Option<Minor> {
         let profile = &self.profile;
-        let (Follows::Apiserver(own), Some(kubelet)) = (profile.follows, profile.kubelet) else {
+        let (UpgradedWith::Apiserver(own), Some(kubelet)) = (profile.follows, profile.kubelet) else {
             return None;
         };
         let is_passed_over = profile.is_unsure && profile.statics.iter().all(|&minor| minor == kubelet);
@@ -127,41 +134,44 @@ impl NodeClass {
     }
 
     /// The name of the class's first node in alphabetical order, or of its first pod if it has no nodes.
-    pub(crate) fn first_name(&self, inventory: &Inventory) -> Option<String> {
+    pub(crate) fn first_node_or_pod_name(&self, inventory: &Inventory) -> Option<String> {
         let node = self.nodes.iter().map(|&node| &inventory.nodes[node].name).min();
         node.or_else(|| self.stray.iter().min()).cloned()
     }
 }
 
-/// The properties in which classes differ.
+/// Everything about a node that matters for planning. Nodes with equal profiles are planned as one.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Profile {
-    /// The minor of the kubelet; `None` if it is unread, and for a kube-proxy without a node.
+pub(crate) struct NodeProfile {
+    /// The minor of the kubelet; `None` if it is unknown, and for a kube-proxy without a node.
     pub(crate) kubelet: Option<Minor>,
     /// The minors of the static kube-proxies that were read, ascending.
     pub(crate) statics: Vec<Minor>,
-    /// The kube-proxies of workloads that were read: the index of the DaemonSet, and the minor; ascending.
+    /// The node's kube-proxy pods that belong to a DaemonSet and have a known version: the index of the DaemonSet, and
+    /// the minor; ascending.
     pub(crate) pods: Vec<(usize, Minor)>,
-    /// Whether the rollout lists these nodes.
+    /// Whether these nodes must reach the target: `--rollout` names them, or the platform's control plane upgrade has
+    /// left them behind.
     pub(crate) in_rollout: bool,
-    /// Whether a step may roll these nodes.
+    /// Whether the plan may upgrade these nodes. False if a required version is unknown, and for a pod without a node.
     pub(crate) is_planned: bool,
-    /// What upgrades these nodes besides a roll.
-    pub(crate) follows: Follows,
-    /// Whether an unread static kube-proxy makes it unknown if the node runs its apiserver's minor.
+    /// What upgrades these nodes during a control plane upgrade, without a step of their own.
+    pub(crate) follows: UpgradedWith,
+    /// Whether the node has a static kube-proxy of unknown version, so that it is unknown if the whole node runs the
+    /// minor of its own kube-apiserver.
     pub(crate) is_unsure: bool,
-    /// The lowest minor that a roll may reach, if the node's pool is set to one version and has a newer kubelet.
+    /// The lowest minor that the node may be upgraded to, if its pool is set to one version and has a newer kubelet.
     pub(crate) floor: Option<Minor>,
-    /// The name of the nodes' pool, if it is rolled as a whole.
+    /// The name of the nodes' pool, if all nodes of that pool must be upgraded in the same step.
     pub(crate) pool: Option<String>,
 }
 
 impl NodeGroup {
-    /// A group with its first class.
-    pub(crate) fn new(class: NodeClass) -> Self {
+    /// A node group that so far holds only the identical nodes of `class`.
+    pub(crate) fn with_single_class(class: IdenticalNodeClass) -> Self {
         let profile = &class.profile;
         Self {
-            start: profile.version_today(),
+            start: profile.common_component_minor_today(),
             daemon_sets: profile.pods.iter().map(|&(daemon_set, _)| daemon_set).collect(),
             is_planned: profile.is_planned,
             follows: Some(profile.follows),
@@ -170,11 +180,11 @@ impl NodeGroup {
         }
     }
 
-    pub(crate) fn add_node_class(&mut self, class: NodeClass) {
+    pub(crate) fn add_node_class(&mut self, class: IdenticalNodeClass) {
         self.start = None;
         // Of the machines in a pool, some may be bound to their apiserver while others are not.
-        let is_shared = |&follows: &Follows| {
-            follows == class.profile.follows && !matches!(follows, Follows::Apiserver(_))
+        let is_shared = |&follows: &UpgradedWith| {
+            follows == class.profile.follows && !matches!(follows, UpgradedWith::Apiserver(_))
         };
         self.follows = self.follows.filter(is_shared);
         self.daemon_sets
@@ -182,22 +192,23 @@ impl NodeGroup {
         self.classes.push(class);
     }
 
-    /// The version of the group today.
-    pub(crate) const fn version_today(&self) -> GroupVersion {
-        GroupVersion::new(self.start)
+    /// The version that the node group has today, before any step of the plan.
+    pub(crate) const fn version_today(&self) -> NodeGroupVersion {
+        NodeGroupVersion::with_all_nodes_at(self.start)
     }
 
-    /// The group as if it had only the pods of that DaemonSet. Two classes at kubelet 1.31 that differ only in another
-    /// DaemonSet become one, which has a size but no names.
-    pub(crate) fn reduced_to_daemon_set(&self, daemon_set: Option<usize>) -> Self {
-        let mut sizes: BTreeMap<Profile, u64> = BTreeMap::new();
+    /// A copy of the group without the pods of any kube-proxy DaemonSet but the one at `kept_daemon_set_index`; `None`
+    /// keeps no DaemonSet. Nodes that differed only in the dropped pods are merged into one class, which has a node count
+    /// but no node names.
+    pub(crate) fn with_pods_of_only_one_daemon_set(&self, kept_daemon_set_index: Option<usize>) -> Self {
+        let mut sizes: BTreeMap<NodeProfile, u64> = BTreeMap::new();
         for class in &self.classes {
             let pods = &class.profile.pods;
-            let first = pods.partition_point(|&(other, _)| Some(other) < daemon_set);
+            let first = pods.partition_point(|&(other, _)| Some(other) < kept_daemon_set_index);
             let own = pods[first..]
                 .iter()
-                .take_while(|&&(other, _)| Some(other) == daemon_set);
-            let profile = Profile {
+                .take_while(|&&(other, _)| Some(other) == kept_daemon_set_index);
+            let profile = NodeProfile {
                 pods: own.map(|&(_, minor)| (0, minor)).collect(),
                 statics: class.profile.statics.clone(),
                 pool: None,
@@ -207,18 +218,19 @@ impl NodeGroup {
         }
         let classes = sizes
             .into_iter()
-            .map(|(profile, size)| NodeClass::new(profile, size));
+            .map(|(profile, size)| IdenticalNodeClass::new(profile, size));
         Self {
             classes: classes.collect(),
-            daemon_sets: daemon_set.map(|_| 0).into_iter().collect(),
+            daemon_sets: kept_daemon_set_index.map(|_| 0).into_iter().collect(),
             is_partial: self.daemon_sets.len() > 1,
             ..*self
         }
     }
 
-    /// The work of judging the group, compared with a node that has a kube-proxy or two.
-    pub(crate) fn relative_cost_of_skew_check(&self) -> usize {
-        let components = |class: &NodeClass| 1 + class.profile.pods.len() + class.profile.statics.len();
+    /// The computing work to check the group against the skew rules, where a node with a kube-proxy or two counts as 1.
+    pub(crate) fn work_units_per_skew_check(&self) -> usize {
+        let components =
+            |class: &IdenticalNodeClass| 1 + class.profile.pods.len() + class.profile.statics.len();
         self.classes
             .iter()
             .map(|class| components(class).div_ceil(3))
@@ -226,20 +238,21 @@ impl NodeGroup {
             + self.daemon_sets.len() / 2
     }
 
-    /// The lowest minor to which the group may be rolled.
-    pub(crate) fn lowest_minor_for_roll(&self) -> Option<Minor> {
+    /// The lowest minor to which the group may be upgraded, because its pool already has a kubelet of that minor; `None`
+    /// without such a limit.
+    pub(crate) fn lowest_allowed_upgrade_minor(&self) -> Option<Minor> {
         self.classes.iter().filter_map(|class| class.profile.floor).max()
     }
 
-    /// The number of nodes, and of kube-proxy pods without a listed node, in the group.
+    /// The number of nodes in the group. A kube-proxy pod whose node is not in the node list counts as one.
     pub(crate) fn node_count(&self) -> u64 {
         self.classes.iter().map(|class| class.size).sum()
     }
 }
 
-impl Profile {
+impl NodeProfile {
     /// The minor of these nodes today, if the kubelet and all static kube-proxies are known to run the same one.
-    pub(crate) fn version_today(&self) -> PlannedVersion {
+    pub(crate) fn common_component_minor_today(&self) -> PlannedVersion {
         let is_there =
             |&kubelet: &Minor| !self.is_unsure && self.statics.iter().all(|&minor| minor == kubelet);
         self.kubelet.filter(is_there)
@@ -252,7 +265,7 @@ impl Profile {
             pods: Vec::new(),
             in_rollout: false,
             is_planned: false,
-            follows: Follows::Nothing,
+            follows: UpgradedWith::Nothing,
             is_unsure: false,
             floor: None,
             pool: None,

@@ -9,26 +9,36 @@ use crate::inventory::version::Minor;
 use crate::policy::rules::{self, Rule};
 use crate::policy::skew_policy::Policy;
 
-/// The apiservers at one moment of the plan.
+/// The oldest and the newest minor of the kube-apiservers at one point of the plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Moment {
+pub(crate) struct ApiserverState {
     pub(crate) lo: Minor,
     pub(crate) hi: Minor,
-    /// The highest minCompatibility. It is known only for today's apiservers.
+    /// The highest `--min-compatibility-version` of the kube-apiservers. It is known only for today's.
     pub(crate) min_compatibility: Option<Minor>,
 }
 
-impl Moment {
-    pub(crate) fn is_behind(self, policy: &Policy, component: Component, component_minor: Minor) -> bool {
+impl ApiserverState {
+    pub(crate) fn is_component_too_old(
+        self,
+        policy: &Policy,
+        component: Component,
+        component_minor: Minor,
+    ) -> bool {
         policy.is_behind_today(component, component_minor, self.hi, self.min_compatibility)
     }
 
-    pub(crate) fn is_newer(self, policy: &Policy, component: Component, component_minor: Minor) -> bool {
-        policy.is_newer(component, component_minor, self.lo)
+    pub(crate) fn is_component_too_new(
+        self,
+        policy: &Policy,
+        component: Component,
+        component_minor: Minor,
+    ) -> bool {
+        policy.is_too_new_for_apiserver(component, component_minor, self.lo)
     }
 }
 
-/// The limits that a controller manager or scheduler breaks.
+/// Which skew rules a controller manager or scheduler breaks against the kube-apiservers.
 #[derive(Clone, Copy)]
 pub(crate) struct ManagerSkew {
     /// Whether the manager is newer than the oldest kube-apiserver.
@@ -41,11 +51,13 @@ const BEHIND: u8 = 1;
 const NEWER: u8 = 2;
 const APART: u8 = 4;
 
-/// A cache of the policy's answers. The search asks millions of times, so each answer is kept.
-pub(crate) struct SkewRules<'a> {
+/// Answers which skew rules a kubelet or kube-proxy breaks at each point of a plan. The search asks millions of times, so
+/// each answer is cached.
+pub(crate) struct SkewRuleCache<'a> {
     policy: &'a Policy,
-    moments: Vec<Moment>,
-    /// The lowest cached minor, and the number of cached minors.
+    moments: Vec<ApiserverState>,
+    /// The lowest minor whose answers are cached, such as 30 for 1.30. `span` is the number of cached minors from there
+    /// up.
     base: u16,
     span: usize,
     kubelets: Vec<Cell<u8>>,
@@ -55,19 +67,25 @@ pub(crate) struct SkewRules<'a> {
 
 const UNASKED: u8 = u8::MAX;
 
-impl<'a> SkewRules<'a> {
-    /// The policy at `moments`; results for minors from `base` to `top` are cached.
-    pub(crate) fn new(policy: &'a Policy, moments: Vec<Moment>, base: Minor, top: Minor) -> Self {
-        let span = usize::from(top.number() - base.number()) + 1;
+impl<'a> SkewRuleCache<'a> {
+    /// An empty cache for all `apiserver_states` of a plan, and for component minors from `lowest_cached` to
+    /// `highest_cached`.
+    pub(crate) fn new(
+        policy: &'a Policy,
+        apiserver_states: Vec<ApiserverState>,
+        lowest_cached: Minor,
+        highest_cached: Minor,
+    ) -> Self {
+        let span = usize::from(highest_cached.number() - lowest_cached.number()) + 1;
         let unasked = |number: usize| vec![Cell::new(UNASKED); number];
         Self {
             policy,
-            base: base.number(),
+            base: lowest_cached.number(),
             span,
-            kubelets: unasked(moments.len() * span),
-            kube_proxies: unasked(moments.len() * span),
+            kubelets: unasked(apiserver_states.len() * span),
+            kube_proxies: unasked(apiserver_states.len() * span),
             pairs: unasked(span * span),
-            moments,
+            moments: apiserver_states,
         }
     }
 
@@ -80,22 +98,22 @@ impl<'a> SkewRules<'a> {
         (index < self.span).then_some(index)
     }
 
-    fn broken_bits_against_apiservers(
+    fn broken_rule_bits_against_apiservers(
         &self,
         cache: &[Cell<u8>],
         component: Component,
-        moment: usize,
+        apiserver_state_index: usize,
         component_minor: Minor,
     ) -> u8 {
         let cell = self
             .cache_index(component_minor)
-            .map(|index| &cache[moment * self.span + index]);
+            .map(|index| &cache[apiserver_state_index * self.span + index]);
         if let Some(kept) = cell.map(Cell::get).filter(|&kept| kept != UNASKED) {
             return kept;
         }
-        let at = self.moments[moment];
-        let asked = (u8::from(at.is_behind(self.policy, component, component_minor)) * BEHIND)
-            | (u8::from(at.is_newer(self.policy, component, component_minor)) * NEWER);
+        let at = self.moments[apiserver_state_index];
+        let asked = (u8::from(at.is_component_too_old(self.policy, component, component_minor)) * BEHIND)
+            | (u8::from(at.is_component_too_new(self.policy, component, component_minor)) * NEWER);
         if let Some(cell) = cell {
             cell.set(asked);
         }
@@ -109,38 +127,60 @@ impl<'a> SkewRules<'a> {
         if let Some(kept) = cell.map(Cell::get).filter(|&kept| kept != UNASKED) {
             return kept != 0;
         }
-        let asked = self.policy.is_pair_apart(kube_proxy, kubelet);
+        let asked = self
+            .policy
+            .is_kube_proxy_too_far_from_kubelet(kube_proxy, kubelet);
         if let Some(cell) = cell {
             cell.set(u8::from(asked));
         }
         asked
     }
 
-    pub(crate) fn is_kubelet_behind(&self, moment: usize, kubelet: Minor) -> bool {
-        self.broken_bits_against_apiservers(&self.kubelets, Component::Kubelet, moment, kubelet) & BEHIND != 0
-    }
-
-    pub(crate) fn is_proxy_behind(&self, moment: usize, kube_proxy: Minor) -> bool {
-        self.broken_bits_against_apiservers(&self.kube_proxies, Component::KubeProxy, moment, kube_proxy)
-            & BEHIND
+    pub(crate) fn is_kubelet_too_old(&self, apiserver_state_index: usize, kubelet: Minor) -> bool {
+        self.broken_rule_bits_against_apiservers(
+            &self.kubelets,
+            Component::Kubelet,
+            apiserver_state_index,
+            kubelet,
+        ) & BEHIND
             != 0
     }
 
-    /// The rules that a kubelet and its kube-proxies break at `moment`. Without a kubelet there are no pairs.
+    pub(crate) fn is_proxy_too_old(&self, apiserver_state_index: usize, kube_proxy: Minor) -> bool {
+        self.broken_rule_bits_against_apiservers(
+            &self.kube_proxies,
+            Component::KubeProxy,
+            apiserver_state_index,
+            kube_proxy,
+        ) & BEHIND
+            != 0
+    }
+
+    /// The skew rules that a kubelet and its kube-proxies break against the kube-apiserver state with the index
+    /// `apiserver_state_index`. Without a kubelet, the skew between kubelet and kube-proxy is not checked.
     pub(crate) fn broken_rules_of_node(
         &self,
         kubelet: Option<Minor>,
         proxies: impl Iterator<Item = Minor>,
-        moment: usize,
+        apiserver_state_index: usize,
     ) -> Violations {
         let mut all = Violations::default();
         if let Some(own) = kubelet {
-            let bits = self.broken_bits_against_apiservers(&self.kubelets, Component::Kubelet, moment, own);
+            let bits = self.broken_rule_bits_against_apiservers(
+                &self.kubelets,
+                Component::Kubelet,
+                apiserver_state_index,
+                own,
+            );
             all.0 |= u64::from(bits);
         }
         for (position, own) in proxies.enumerate() {
-            let mut bits =
-                self.broken_bits_against_apiservers(&self.kube_proxies, Component::KubeProxy, moment, own);
+            let mut bits = self.broken_rule_bits_against_apiservers(
+                &self.kube_proxies,
+                Component::KubeProxy,
+                apiserver_state_index,
+                own,
+            );
             if kubelet.is_some_and(|kubelet| self.is_proxy_too_far_from_kubelet(own, kubelet)) {
                 bits |= APART;
             }
@@ -150,24 +190,26 @@ impl<'a> SkewRules<'a> {
     }
 }
 
-/// The number of bits for each component in `Violations`: one each for behind, newer and apart.
+/// The number of bits for each component in `Violations`: one each for too far behind kube-apiserver, newer than it, and
+/// too far from the kubelet.
 const BITS_PER_COMPONENT: usize = 3;
-/// This many kube-proxies of a node have bits of their own; the others share the last ones.
+/// How many kube-proxies of a node have bits of their own in `Violations`. Any further ones share the bits of the last.
 const MOST_PROXIES: usize = 20;
-/// A mask with the first bit of every kube-proxy in `Violations`.
+/// A mask for the bit set `Violations`, which has three bits for each component of a node. It selects the lowest bit of
+/// every kube-proxy, and none of the kubelet.
 const PROXY_BITS: u64 = 0o111_111_111_111_111_111_110;
 
-/// The rules that a node breaks: those of the kubelet, then those of each kube-proxy.
+/// The skew rules that a node breaks, as a bit set: three bits for the kubelet, then three for each kube-proxy.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Violations(u64);
 
 impl Violations {
-    /// Whether this contains a rule that `before` does not contain.
+    /// Whether a skew rule is broken here that is not broken in `before`.
     pub(crate) const fn has_rule_not_in(self, before: Self) -> bool {
         self.0 & !before.0 != 0
     }
 
-    /// The rules that are not in `others`.
+    /// The broken skew rules that are in `self` but not in `others`.
     pub(crate) const fn without(self, others: Self) -> Self {
         Self(self.0 & !others.0)
     }
@@ -177,11 +219,11 @@ impl Violations {
     }
 
     /// Whether anything is too far behind the newest apiserver.
-    pub(crate) const fn has_behind(self) -> bool {
+    pub(crate) const fn has_too_old_component(self) -> bool {
         self.0 & ((PROXY_BITS | 1) * BEHIND as u64) != 0
     }
 
-    /// The rules about today's state that are broken.
+    /// The skew rules that are broken, each once, however many kube-proxies break it.
     pub(crate) fn rules(self) -> impl Iterator<Item = &'static Rule> {
         let proxies = |bit: u8| self.0 & (PROXY_BITS * u64::from(bit)) != 0;
         let kubelet = |bit: u8| self.0 & u64::from(bit) != 0;
@@ -196,7 +238,7 @@ impl Violations {
         .filter_map(|(is_broken, rule)| is_broken.then_some(rule))
     }
 
-    /// How many rules about today are broken.
+    /// How many different skew rules are broken.
     pub(crate) fn count(self) -> u64 {
         u64::try_from(self.rules().count()).unwrap_or(u64::MAX)
     }

@@ -6,66 +6,68 @@
 
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
-use crate::plan::problem::build::Problem;
-use crate::plan::problem::groups::{DaemonSet, Follows, NodeClass};
-use crate::plan::problem::violations::{ManagerSkew, Moment, SkewRules, Violations};
+use crate::plan::problem::build::PlanningProblem;
+use crate::plan::problem::groups::{DaemonSet, IdenticalNodeClass, UpgradedWith};
+use crate::plan::problem::violations::{ApiserverState, ManagerSkew, SkewRuleCache, Violations};
 use crate::policy::skew_policy::Policy;
 
-/// Results are cached for this many minors around the target.
+/// The answers of the skew policy are cached for this many minors on each side of the target.
 const CACHED_MINORS: u16 = 63;
 
-/// The moments of [`Rollback::skew`]: today, and after all kube-apiservers have gone back. In between, nothing is newer
-/// than the target, and nothing is further behind than today.
+/// The index of today's kube-apiserver versions in the skew rule cache [`RollbackState::skew`]; `BACK` is the index of
+/// their versions after the rollback. The middle of the rollback needs no entry: at that point nothing is newer than the
+/// target, and nothing is further behind than today.
 const TODAY: usize = 0;
 const BACK: usize = 1;
 
-/// Nodes that run the same versions, and whether they have gone back.
-pub(crate) struct RollbackClass<'a> {
-    pub(crate) class: &'a NodeClass,
-    /// The class's kube-proxy workloads, as indexes in [`Rollback::daemon_sets`], with the minor on these nodes.
+/// Nodes that run the same versions, and whether they have been rolled back yet.
+pub(crate) struct RollbackNodeClass<'a> {
+    pub(crate) class: &'a IdenticalNodeClass,
+    /// The kube-proxy workloads with pods on these nodes, as indexes in [`RollbackState::daemon_sets`], each with the minor of
+    /// those pods.
     pods: Vec<(usize, Minor)>,
-    /// The minor that the class was rolled to; `None` until it is rolled.
+    /// The minor that these nodes were rolled back to; `None` until then.
     pub(crate) version: Option<Minor>,
 }
 
-/// Everything that may go back, and what has gone back already.
-pub(crate) struct Rollback<'a> {
-    skew: SkewRules<'a>,
-    moments: [Moment; 2],
+/// The nodes and kube-proxy workloads of a rollback, and which of them have been rolled back so far.
+pub(crate) struct RollbackState<'a> {
+    skew: SkewRuleCache<'a>,
+    moments: [ApiserverState; 2],
     pub(crate) target: Minor,
-    /// The minor for everything newer than the target: the target, or the minor of the oldest kube-apiserver if that is
-    /// older.
+    /// The minor to which everything newer than the target is rolled back: the target, or the minor of the oldest
+    /// kube-apiserver if that is older.
     pub(crate) to: Minor,
-    pub(crate) classes: Vec<RollbackClass<'a>>,
-    /// The workloads by name, and whether each has gone back.
+    pub(crate) classes: Vec<RollbackNodeClass<'a>>,
+    /// The kube-proxy workloads, sorted by name, and whether each has been rolled back.
     pub(crate) daemon_sets: Vec<(&'a DaemonSet, bool)>,
     pub(crate) unplanned: &'a [usize],
 }
 
-pub(crate) enum Move {
-    /// Nodes are rolled; indexes in [`Rollback::classes`].
+pub(crate) enum NodeOrProxyRollback {
+    /// Nodes are rolled back; the values are indexes in [`RollbackState::classes`].
     Roll(Vec<usize>),
-    /// A workload is updated; an index in [`Rollback::daemon_sets`].
+    /// A kube-proxy workload is rolled back; the value is its index in [`RollbackState::daemon_sets`].
     Update(usize),
 }
 
-pub(crate) struct Deadlock<'a> {
-    pub(crate) class: &'a NodeClass,
+pub(crate) struct StuckComponent<'a> {
+    pub(crate) class: &'a IdenticalNodeClass,
     pub(crate) component: Component,
     pub(crate) minor: Minor,
 }
 
-impl Deadlock<'_> {
+impl StuckComponent<'_> {
     pub(crate) fn is_kubelet(&self) -> bool {
         self.component == Component::Kubelet
     }
 }
 
-impl RollbackClass<'_> {
+impl RollbackNodeClass<'_> {
     /// Whether the kubelet and the static kube-proxies go back together with their own kube-apiserver.
     pub(crate) fn goes_back_with_own_apiserver(&self, target: Minor) -> bool {
         let profile = &self.class.profile;
-        let Follows::Apiserver(own) = profile.follows else {
+        let UpgradedWith::Apiserver(own) = profile.follows else {
             return false;
         };
         own > target
@@ -74,7 +76,8 @@ impl RollbackClass<'_> {
             && profile.statics.iter().all(|&minor| minor == own)
     }
 
-    /// The newest component newer than `target` that a roll moves: the kubelet, else a static kube-proxy.
+    /// The component of these nodes that is newer than `target`, with its minor: the kubelet, or else the newest static
+    /// kube-proxy.
     pub(crate) fn newest_component_above(&self, target: Minor) -> Option<(Component, Minor)> {
         let profile = &self.class.profile;
         let is_newer = |minor: &Minor| *minor > target;
@@ -85,16 +88,16 @@ impl RollbackClass<'_> {
     }
 }
 
-impl<'a> Rollback<'a> {
-    pub(crate) fn new(problem: &'a Problem, policy: &'a Policy, target: Minor) -> Self {
+impl<'a> RollbackState<'a> {
+    pub(crate) fn new(problem: &'a PlanningProblem, policy: &'a Policy, target: Minor) -> Self {
         let today = problem.today;
         let moments = [
-            Moment {
+            ApiserverState {
                 lo: today.lo,
                 hi: today.hi,
                 min_compatibility: problem.min_compatibility,
             },
-            Moment {
+            ApiserverState {
                 lo: today.lo.min(target),
                 hi: today.hi.min(target),
                 min_compatibility: None,
@@ -121,7 +124,7 @@ impl<'a> Rollback<'a> {
                 version[*daemon_set] = index;
             }
             for class in of.groups.iter().flat_map(|group| &group.classes) {
-                classes.push(RollbackClass {
+                classes.push(RollbackNodeClass {
                     class,
                     pods: class
                         .profile
@@ -135,7 +138,7 @@ impl<'a> Rollback<'a> {
         }
         Self {
             moments,
-            skew: SkewRules::new(
+            skew: SkewRuleCache::new(
                 policy,
                 moments.to_vec(),
                 target.older_by(CACHED_MINORS),
@@ -152,76 +155,87 @@ impl<'a> Rollback<'a> {
         }
     }
 
-    /// The rules that a class breaks after a roll to `version`, if `daemon_set` has also gone back.
-    fn violations_if_moved(
+    /// The skew rules that these nodes would break with their kubelet at `rolled_back_node_minor` (`None`: as today), and
+    /// with the kube-proxy workload at the index `also_rolled_back_daemon_set` rolled back too. `apiserver_state_index`
+    /// selects the kube-apiservers before the rollback (`TODAY`) or after it (`BACK`).
+    fn violations_if_rolled_back(
         &self,
-        moving: &RollbackClass<'_>,
-        version: Option<Minor>,
-        daemon_set: Option<usize>,
-        moment: usize,
+        nodes: &RollbackNodeClass<'_>,
+        rolled_back_node_minor: Option<Minor>,
+        also_rolled_back_daemon_set: Option<usize>,
+        apiserver_state_index: usize,
     ) -> Violations {
-        let profile = &moving.class.profile;
-        let statics = profile.statics.iter().map(|&own| version.unwrap_or(own));
-        let kubelet = profile.kubelet.map(|own| version.unwrap_or(own));
+        let profile = &nodes.class.profile;
+        let statics = profile
+            .statics
+            .iter()
+            .map(|&own| rolled_back_node_minor.unwrap_or(own));
+        let kubelet = profile.kubelet.map(|own| rolled_back_node_minor.unwrap_or(own));
         self.skew.broken_rules_of_node(
             kubelet,
-            statics.chain(self.workload_proxy_minors(moving, daemon_set)),
-            moment,
+            statics.chain(self.daemon_set_pod_minors_on_nodes(nodes, also_rolled_back_daemon_set)),
+            apiserver_state_index,
         )
     }
 
-    /// The minors of a class's kube-proxies in workloads, if `daemon_set` has also gone back.
-    fn workload_proxy_minors(
+    /// The minors of the kube-proxy pods that workloads run on these nodes, supposing that the workload at the index
+    /// `assumed_rolled_back_daemon_set` is rolled back too.
+    fn daemon_set_pod_minors_on_nodes(
         &self,
-        moving: &RollbackClass<'_>,
-        daemon_set: Option<usize>,
+        nodes: &RollbackNodeClass<'_>,
+        assumed_rolled_back_daemon_set: Option<usize>,
     ) -> impl Iterator<Item = Minor> {
-        let pods = moving.pods.iter();
+        let pods = nodes.pods.iter();
         pods.map(move |&(of, own)| {
-            let has_gone = self.daemon_sets[of].1 || daemon_set == Some(of);
+            let has_gone = self.daemon_sets[of].1 || assumed_rolled_back_daemon_set == Some(of);
             if has_gone { self.to } else { own }
         })
     }
 
-    fn may_roll(&self, moving: &RollbackClass<'_>) -> bool {
-        let before = self.violations_if_moved(moving, None, None, TODAY);
+    fn may_roll_back_nodes(&self, nodes: &RollbackNodeClass<'_>) -> bool {
+        let before = self.violations_if_rolled_back(nodes, None, None, TODAY);
         !self
-            .violations_if_moved(moving, Some(self.to), None, TODAY)
+            .violations_if_rolled_back(nodes, Some(self.to), None, TODAY)
             .has_rule_not_in(before)
     }
 
-    fn may_update(&self, daemon_set: usize) -> bool {
+    fn may_roll_back_daemon_set(&self, daemon_set: usize) -> bool {
         let on = self
             .classes
             .iter()
             .filter(|moving| moving.pods.iter().any(|&(of, _)| of == daemon_set));
         on.into_iter().all(|moving| {
-            let before = self.violations_if_moved(moving, moving.version, None, TODAY);
+            let before = self.violations_if_rolled_back(moving, moving.version, None, TODAY);
             !self
-                .violations_if_moved(moving, moving.version, Some(daemon_set), TODAY)
+                .violations_if_rolled_back(moving, moving.version, Some(daemon_set), TODAY)
                 .has_rule_not_in(before)
         })
     }
 
-    fn must_update(&self, daemon_set: usize) -> bool {
+    fn must_roll_back_daemon_set(&self, daemon_set: usize) -> bool {
         let (daemon_set, has_gone) = self.daemon_sets[daemon_set];
         !has_gone && daemon_set.span.is_some_and(|(_, newest)| newest > self.target)
     }
 
-    fn must_roll(&self, moving: &RollbackClass<'_>) -> bool {
-        moving.version.is_none()
-            && !moving.goes_back_with_own_apiserver(self.target)
-            && moving.newest_component_above(self.target).is_some()
+    fn must_roll_back_nodes(&self, nodes: &RollbackNodeClass<'_>) -> bool {
+        nodes.version.is_none()
+            && !nodes.goes_back_with_own_apiserver(self.target)
+            && nodes.newest_component_above(self.target).is_some()
     }
 
-    /// All moves in their order, or the first object that cannot go back.
-    pub(crate) fn find_order(&mut self) -> Result<Vec<Move>, Deadlock<'a>> {
-        let stays = |moving: &&RollbackClass<'_>| !moving.class.profile.is_planned && self.must_roll(moving);
+    /// An order in which to roll back the nodes and kube-proxy workloads without breaking a new skew rule, or the first
+    /// component that cannot go back.
+    pub(crate) fn find_legal_rollback_order(
+        &mut self,
+    ) -> Result<Vec<NodeOrProxyRollback>, StuckComponent<'a>> {
+        let stays = |moving: &&RollbackNodeClass<'_>| {
+            !moving.class.profile.is_planned && self.must_roll_back_nodes(moving)
+        };
         if let Some(stuck) = self
             .classes
             .iter()
             .find(stays)
-            .and_then(|moving| self.deadlock_of(moving))
+            .and_then(|moving| self.too_new_component_of(moving))
         {
             return Err(stuck);
         }
@@ -229,40 +243,44 @@ impl<'a> Rollback<'a> {
         loop {
             let before = moves.len();
             for daemon_set in 0..self.daemon_sets.len() {
-                if self.must_update(daemon_set) && self.may_update(daemon_set) {
+                if self.must_roll_back_daemon_set(daemon_set) && self.may_roll_back_daemon_set(daemon_set) {
                     self.daemon_sets[daemon_set].1 = true;
-                    moves.push(Move::Update(daemon_set));
+                    moves.push(NodeOrProxyRollback::Update(daemon_set));
                 }
             }
             let rolled: Vec<usize> = (0..self.classes.len())
                 .filter(|&index| {
                     let moving = &self.classes[index];
-                    self.must_roll(moving) && self.may_roll(moving)
+                    self.must_roll_back_nodes(moving) && self.may_roll_back_nodes(moving)
                 })
                 .collect();
             for &index in &rolled {
                 self.classes[index].version = Some(self.to);
             }
             if !rolled.is_empty() {
-                moves.push(Move::Roll(rolled));
+                moves.push(NodeOrProxyRollback::Roll(rolled));
             }
             if moves.len() == before {
                 break;
             }
         }
-        self.first_deadlock().map_or(Ok(moves), Err)
+        self.first_component_still_too_new().map_or(Ok(moves), Err)
     }
 
-    /// The first object that must still go back.
-    fn first_deadlock(&self) -> Option<Deadlock<'a>> {
-        let moving = self.classes.iter().find(|moving| self.must_roll(moving));
-        let of_group = moving.and_then(|moving| self.deadlock_of(moving));
+    /// The first kubelet or kube-proxy that is still newer than the target, once no further rollback step is allowed.
+    fn first_component_still_too_new(&self) -> Option<StuckComponent<'a>> {
+        let moving = self
+            .classes
+            .iter()
+            .find(|moving| self.must_roll_back_nodes(moving));
+        let of_group = moving.and_then(|moving| self.too_new_component_of(moving));
         of_group.or_else(|| {
-            let is_held =
-                |&(daemon_set, minor): &(usize, Minor)| self.must_update(daemon_set) && minor > self.target;
+            let is_held = |&(daemon_set, minor): &(usize, Minor)| {
+                self.must_roll_back_daemon_set(daemon_set) && minor > self.target
+            };
             self.classes.iter().find_map(|moving| {
                 let (_, minor) = *moving.pods.iter().find(|pod| is_held(pod))?;
-                Some(Deadlock {
+                Some(StuckComponent {
                     class: moving.class,
                     component: Component::KubeProxy,
                     minor,
@@ -271,45 +289,54 @@ impl<'a> Rollback<'a> {
         })
     }
 
-    fn deadlock_of(&self, moving: &RollbackClass<'a>) -> Option<Deadlock<'a>> {
-        let (component, minor) = moving.newest_component_above(self.target)?;
-        Some(Deadlock {
-            class: moving.class,
+    fn too_new_component_of(&self, nodes: &RollbackNodeClass<'a>) -> Option<StuckComponent<'a>> {
+        let (component, minor) = nodes.newest_component_above(self.target)?;
+        Some(StuckComponent {
+            class: nodes.class,
             component,
             minor,
         })
     }
 
-    /// The minor that a class has moved to at the end, by a roll or with its own kube-apiserver; `None` if it has not
-    /// moved.
-    fn minor_at_end(&self, moving: &RollbackClass<'_>) -> Option<Minor> {
-        moving.version.or_else(|| {
-            moving
+    /// The minor that these nodes have been rolled back to at the end, by a step of their own or with their own
+    /// kube-apiserver; `None` if they stay as they are.
+    fn node_minor_after_rollback(&self, nodes: &RollbackNodeClass<'_>) -> Option<Minor> {
+        nodes.version.or_else(|| {
+            nodes
                 .goes_back_with_own_apiserver(self.target)
                 .then_some(self.target)
         })
     }
 
-    /// The rules that a class breaks at the end of the rollback, or with `is_stopped` those that it breaks today.
-    pub(crate) fn violations_at_end(&self, moving: &RollbackClass<'_>, is_stopped: bool) -> Violations {
-        if is_stopped {
-            let profile = &moving.class.profile;
-            let pods = moving.pods.iter().map(|&(_, minor)| minor);
+    /// The skew rules that these nodes break at the end of the rollback. If `is_rollback_blocked`, nothing changes, so
+    /// they are those broken today.
+    pub(crate) fn violations_at_end(
+        &self,
+        nodes: &RollbackNodeClass<'_>,
+        is_rollback_blocked: bool,
+    ) -> Violations {
+        if is_rollback_blocked {
+            let profile = &nodes.class.profile;
+            let pods = nodes.pods.iter().map(|&(_, minor)| minor);
             self.skew.broken_rules_of_node(
                 profile.kubelet,
                 profile.statics.iter().copied().chain(pods),
                 TODAY,
             )
         } else {
-            self.violations_if_moved(moving, self.minor_at_end(moving), None, BACK)
+            self.violations_if_rolled_back(nodes, self.node_minor_after_rollback(nodes), None, BACK)
         }
     }
 
-    /// The first nodes that the hop itself would put out of policy, which takes a policy that is stricter at the older
-    /// minor. The component is the one that would be too far behind; `None` if a pair would be too far apart.
-    pub(crate) fn class_stranded_by_hop(&self) -> Option<(&'a NodeClass, Option<(Component, Minor)>)> {
-        let before =
-            |moving: &RollbackClass<'_>| self.violations_if_moved(moving, moving.version, None, TODAY);
+    /// The first nodes that the rollback of the kube-apiservers would itself put out of policy. That can only happen if
+    /// the policy is stricter at the older minor. The second value is the component that would be too far behind, with
+    /// its minor; it is `None` if kubelet and kube-proxy would be too far apart instead.
+    pub(crate) fn nodes_and_component_broken_by_rollback(
+        &self,
+    ) -> Option<(&'a IdenticalNodeClass, Option<(Component, Minor)>)> {
+        let before = |moving: &RollbackNodeClass<'_>| {
+            self.violations_if_rolled_back(moving, moving.version, None, TODAY)
+        };
         let mut classes = self.classes.iter();
         let moving = classes.find(|moving| {
             self.violations_at_end(moving, false)
@@ -321,41 +348,45 @@ impl<'a> Rollback<'a> {
             .statics
             .iter()
             .copied()
-            .chain(self.workload_proxy_minors(moving, None));
+            .chain(self.daemon_set_pod_minors_on_nodes(moving, None));
         let mut all = kubelet
             .into_iter()
             .chain(proxies.map(|minor| (Component::KubeProxy, minor)));
         let behind = all.find(|&(component, minor)| {
             self.moments
-                .map(|at| at.is_behind(self.skew.policy(), component, minor))
+                .map(|at| at.is_component_too_old(self.skew.policy(), component, minor))
                 == [false, true]
         });
         Some((moving.class, behind))
     }
 
-    /// Whether a manager at the minor `manager_minor` is too new, and whether it is too old: at the end of the rollback, or with
-    /// `is_stopped` today.
-    pub(crate) fn judge_manager(
+    /// Whether a controller manager or scheduler at `manager_minor` is too new, and whether it is too old, for the
+    /// kube-apiservers after the rollback, or with `uses_apiservers_before_rollback` for today's.
+    pub(crate) fn manager_skew(
         &self,
         component: Component,
         manager_minor: Minor,
-        is_stopped: bool,
+        uses_apiservers_before_rollback: bool,
     ) -> ManagerSkew {
-        let at = self.moments[if is_stopped { TODAY } else { BACK }];
+        let at = self.moments[if uses_apiservers_before_rollback {
+            TODAY
+        } else {
+            BACK
+        }];
         let policy = self.skew.policy();
         ManagerSkew {
-            is_newer: at.is_newer(policy, component, manager_minor),
-            is_behind: at.is_behind(policy, component, manager_minor),
+            is_newer: at.is_component_too_new(policy, component, manager_minor),
+            is_behind: at.is_component_too_old(policy, component, manager_minor),
         }
     }
 
-    /// Whether the kubelet or a kube-proxy of a class is below the target at the end.
-    pub(crate) fn is_below_target(&self, moving: &RollbackClass<'_>) -> bool {
-        let profile = &moving.class.profile;
-        let end = self.minor_at_end(moving);
+    /// Whether the kubelet or a kube-proxy of these nodes is older than the target at the end of the rollback.
+    pub(crate) fn ends_with_component_below_target(&self, nodes: &RollbackNodeClass<'_>) -> bool {
+        let profile = &nodes.class.profile;
+        let end = self.node_minor_after_rollback(nodes);
         let own = profile.kubelet.into_iter().chain(profile.statics.iter().copied());
         let own = own.map(|minor| end.unwrap_or(minor));
-        own.chain(self.workload_proxy_minors(moving, None))
+        own.chain(self.daemon_set_pod_minors_on_nodes(nodes, None))
             .any(|minor| minor < self.target)
     }
 }

@@ -12,61 +12,66 @@ use std::collections::{BinaryHeap, HashMap};
 use std::rc::Rc;
 
 use super::bound_table::SlotSet;
-use super::budget::StepAllowance;
-use super::lower_bounds::LowerBounds;
-use super::model::{Cost, Counts, Model, NEVER, Schedule};
-use super::partial::{Entry, Event, MAX_SLOTS, PartialSchedule, Rank, is_at_least_as_good, moves_leading_to};
-use super::reachable::{Reachable, ReachableSearch, Reached};
+use super::budget::WorkAllowance;
+use super::lower_bounds::RemainingCostLowerBounds;
+use super::model::{Cost, NEVER, PrimaryCost, Schedule, UpgradeModel};
+use super::partial::{
+    MAX_SLOTS, PartialSchedule, ScheduleEvent, ScheduleRank, SearchQueueEntry, is_at_least_as_good,
+    upgrades_per_slot_leading_to,
+};
+use super::reachable::{ReachableVersionSearch, ReachableVersions, ReachedVersion};
 use crate::inventory::version::Minor;
 use crate::plan::problem::groups::{NodeGroup, PlannedVersion, Subproblem};
 
-/// The result of a search.
-pub(crate) enum Outcome {
+/// The result of a search for the cheapest order of node upgrades and kube-proxy updates.
+pub(crate) enum SearchOutcome {
     Found(Schedule),
     /// There is no schedule, or none that is cheap enough.
     Infeasible,
-    /// The limit on work was reached.
+    /// The search used up its work allowance before it had an answer.
     Stopped,
 }
 
-/// What a search looks for.
+/// The limits that an upgrade schedule must keep, and how the search chooses among the schedules that do.
 #[derive(Clone, Copy)]
-pub(crate) struct Query {
-    /// The slots in which nodes may be rolled.
+pub(crate) struct ScheduleQuery {
+    /// The periods between control plane upgrades in which nodes may be upgraded.
     pub(crate) rolls_in: SlotSet,
-    /// The slots in which DaemonSets may be updated.
+    /// The periods between control plane upgrades in which kube-proxy DaemonSets may be updated.
     pub(crate) updates_in: SlotSet,
-    /// The highest accepted cost.
-    pub(crate) at_most: Option<Counts>,
+    /// The most that a schedule may cost; `None` for no limit.
+    pub(crate) at_most: Option<PrimaryCost>,
     pub(crate) objective: Objective,
 }
 
-/// What is compared between two schedules.
+/// How a search decides which of two upgrade schedules is better.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Objective {
     Counts,
-    /// Compares the counts, and at equal counts prefers late updates, late rolls and high minors.
+    /// Compares the numbers of violations, node upgrades and kube-proxy updates. Where those are equal, it prefers late
+    /// updates, late node upgrades and high minors.
     TieBreaks,
     /// Accepts the first schedule that is found, which may not be the cheapest.
     Any,
 }
 
-pub(crate) struct Search<'a> {
-    pub(crate) model: &'a Model<'a>,
-    pub(crate) bounds: &'a LowerBounds,
-    /// The index of the subproblem.
+pub(crate) struct ScheduleSearch<'a> {
+    pub(crate) model: &'a UpgradeModel<'a>,
+    pub(crate) bounds: &'a RemainingCostLowerBounds,
+    /// The independent part of the cluster that is searched, as an index in `PlanningProblem::subproblems`.
     pub(crate) subproblem: usize,
-    /// The remaining limit on work.
-    pub(crate) work: &'a StepAllowance,
+    /// How much computing work this search may still do.
+    pub(crate) work: &'a WorkAllowance,
 }
 
-/// The work for storing the schedules of a group, compared with judging a state once.
+/// The work that is charged for storing the reachable versions of a node group. Checking one state against the skew rules
+/// is charged as 1.
 const WORK_TO_STORE_GROUP: usize = 16;
 
-impl Search<'_> {
+impl ScheduleSearch<'_> {
     /// Searches for the cheapest schedule that meets `query`.
-    pub(crate) fn find_cheapest_schedule(&self, query: &Query) -> Outcome {
-        let mut run = BestFirst {
+    pub(crate) fn find_cheapest_schedule(&self, query: &ScheduleQuery) -> SearchOutcome {
+        let mut run = BestFirstScheduleSearch {
             search: self,
             subproblem: &self.model.problem.subproblems[self.subproblem],
             query,
@@ -79,17 +84,17 @@ impl Search<'_> {
         }
         loop {
             if self.work.is_spent() {
-                return Outcome::Stopped;
+                return SearchOutcome::Stopped;
             }
             let Some(entry) = run.open.pop() else {
-                return Outcome::Infeasible;
+                return SearchOutcome::Infeasible;
             };
             let partial = entry.partial;
             if run.partials[partial].slot > self.model.last {
-                return Outcome::Found(Schedule {
+                return SearchOutcome::Found(Schedule {
                     counts: entry.rank.counts,
                     after_updates: entry.rank.after_updates,
-                    moves: moves_leading_to(&run.partials, partial, self.model.last),
+                    moves: upgrades_per_slot_leading_to(&run.partials, partial, self.model.last),
                 });
             }
             if !run.partials[partial].is_beaten {
@@ -99,27 +104,27 @@ impl Search<'_> {
     }
 }
 
-struct BestFirst<'a> {
-    search: &'a Search<'a>,
+struct BestFirstScheduleSearch<'a> {
+    search: &'a ScheduleSearch<'a>,
     subproblem: &'a Subproblem,
-    query: &'a Query,
+    query: &'a ScheduleQuery,
     partials: Vec<PartialSchedule>,
-    open: BinaryHeap<Entry>,
+    open: BinaryHeap<SearchQueueEntry>,
     known: HashMap<(usize, Rc<[PlannedVersion]>), Vec<usize>>,
 }
 
-impl BestFirst<'_> {
+impl BestFirstScheduleSearch<'_> {
     fn push_initial_state(&mut self) {
         let daemon_sets: Rc<[PlannedVersion]> = self
             .subproblem
             .daemon_sets
             .iter()
-            .map(crate::plan::problem::groups::DaemonSet::version_today)
+            .map(crate::plan::problem::groups::DaemonSet::common_pod_minor_today)
             .collect();
         let mut schedules = Vec::new();
         for position in 0..self.subproblem.groups.len() {
-            let version = self.group(position).version_today();
-            let first = Reached {
+            let version = self.node_group_at(position).version_today();
+            let first = ReachedVersion {
                 version,
                 cost: 0,
                 from: version,
@@ -132,7 +137,7 @@ impl BestFirst<'_> {
             };
             schedules.push(Rc::new(found));
         }
-        self.push_unless_beaten(PartialSchedule {
+        self.queue_unless_dominated(PartialSchedule {
             slot: 0,
             daemon_sets,
             schedules,
@@ -141,48 +146,50 @@ impl BestFirst<'_> {
             daemon_set_cost: 0,
             daemon_set_low: 0,
             parent: 0,
-            event: Event::Start,
-            rank: Rank::lowest(),
+            event: ScheduleEvent::Start,
+            rank: ScheduleRank::zero_cost(),
             is_beaten: false,
         });
     }
 
-    fn group(&self, position: usize) -> &NodeGroup {
+    fn node_group_at(&self, position: usize) -> &NodeGroup {
         &self.subproblem.groups[position]
     }
 
-    /// The versions that a group reaches in a slot, with the rolls that may follow them; `None` if none leads to the
-    /// end. Schedules that cost more than `at_most` to the end are dropped.
+    /// The versions that a node group can have in the period `slot` between control plane upgrades: those in
+    /// `starting_versions`, and those that node upgrades lead to from there. Versions through which the group's schedule
+    /// would cost more than `cost_limit` are dropped; `None` if none is left.
     fn reachable_versions(
         &self,
-        position: usize,
+        group_index: usize,
         slot: usize,
-        daemon_sets: &[PlannedVersion],
-        reached: impl Iterator<Item = Reached>,
-        at_most: Cost,
-    ) -> Option<Reachable> {
+        daemon_set_versions: &[PlannedVersion],
+        starting_versions: impl Iterator<Item = ReachedVersion>,
+        cost_limit: Cost,
+    ) -> Option<ReachableVersions> {
         let search = self.search;
         search
             .work
-            .spend(self.group(position).relative_cost_of_skew_check());
-        let schedules = ReachableSearch {
+            .spend(self.node_group_at(group_index).work_units_per_skew_check());
+        let schedules = ReachableVersionSearch {
             model: search.model,
-            group: self.group(position),
-            bounds: search.bounds.of_node_group(search.subproblem, position),
+            group: self.node_group_at(group_index),
+            bounds: search.bounds.bounds_of_node_group(search.subproblem, group_index),
             slot,
-            daemon_sets,
-            at_most,
+            daemon_sets: daemon_set_versions,
+            at_most: cost_limit,
             may_roll: self.query.rolls_in >> slot & 1 == 1,
             compares_tie_breaks: self.query.objective == Objective::TieBreaks,
-            found: Reachable::none(),
+            found: ReachableVersions::empty(),
             counts: Vec::new(),
         };
-        schedules.find_reachable_versions(reached)
+        schedules.find_reachable_versions(starting_versions)
     }
 
-    /// Tries the hop, then the updates of each DaemonSet. As soon as one of them is as promising as the partial
-    /// schedule itself, the others are left for later, and usually never tried.
-    fn queue_successors(&mut self, mut entry: Entry) {
+    /// Queues the ways to continue a partial schedule: the next control plane upgrade, then the updates of each
+    /// DaemonSet. As soon as one of them is as promising as the partial schedule itself, the others are left for later,
+    /// and usually never tried.
+    fn queue_successors(&mut self, mut entry: SearchQueueEntry) {
         let index = entry.partial;
         let (slot, daemon_sets) = (
             self.partials[index].slot,
@@ -195,14 +202,14 @@ impl BestFirst<'_> {
                 return self.open.push(entry);
             }
             match entry.tried.checked_sub(1) {
-                None => self.try_hop(index),
+                None => self.queue_control_plane_upgrade(index),
                 Some(daemon_set) => {
                     for to in self.search.model.possible_update_minors(
                         &self.subproblem.daemon_sets[daemon_set],
                         daemon_sets[daemon_set],
                         slot,
                     ) {
-                        self.try_update(index, daemon_set, to);
+                        self.queue_daemon_set_update(index, daemon_set, to);
                     }
                 }
             }
@@ -210,54 +217,59 @@ impl BestFirst<'_> {
         }
     }
 
-    /// By how much the cost of a group may exceed its lower bound.
-    fn allowed_extra_cost(&self, partial_index: usize) -> Cost {
-        let partial = &self.partials[partial_index];
+    /// By how much the cost of one node group may exceed its lower bound, before this partial schedule exceeds the cost
+    /// limit of the query.
+    fn cost_headroom_under_query_limit(&self, partial_schedule_index: usize) -> Cost {
+        let partial = &self.partials[partial_schedule_index];
         self.query.at_most.map_or(NEVER, |most| {
             most.before_windows
                 .saturating_sub(partial.rank.counts.before_windows)
         })
     }
 
-    fn cost_limit(&self, schedules: &Reachable, slack: Cost) -> Cost {
+    fn cost_limit_for_node_group(&self, reachable: &ReachableVersions, allowed_extra_cost: Cost) -> Cost {
         self.search
             .model
             .scale
-            .part_before_windows(schedules.least)
-            .saturating_add(slack)
+            .violation_and_node_upgrade_cost(reachable.least)
+            .saturating_add(allowed_extra_cost)
     }
 
-    fn try_update(&mut self, index: usize, daemon_set: usize, to: Minor) {
-        let partial = &self.partials[index];
+    fn queue_daemon_set_update(&mut self, partial_schedule_index: usize, daemon_set_index: usize, to: Minor) {
+        let partial = &self.partials[partial_schedule_index];
         let (model, slot) = (self.search.model, partial.slot);
-        let slack = self.allowed_extra_cost(index);
+        let slack = self.cost_headroom_under_query_limit(partial_schedule_index);
         self.search
             .work
             .spend((partial.schedules.len() + partial.daemon_sets.len()) / 8);
         let mut daemon_sets = partial.daemon_sets.to_vec();
-        daemon_sets[daemon_set] = Some(to);
+        daemon_sets[daemon_set_index] = Some(to);
         let daemon_sets: Rc<[PlannedVersion]> = daemon_sets.into();
         let mut schedules = Vec::with_capacity(partial.schedules.len());
         for (position, old) in partial.schedules.iter().enumerate() {
-            let group = self.group(position);
-            if !group.daemon_sets.contains(&daemon_set) {
+            let group = self.node_group_at(position);
+            if !group.daemon_sets.contains(&daemon_set_index) {
                 schedules.push(Rc::clone(old));
                 continue;
             }
-            let may_stay = |schedule: &&Reached| {
-                model.is_change_legal(
+            let may_stay = |schedule: &&ReachedVersion| {
+                model.change_breaks_no_new_rule(
                     group,
                     slot,
                     (schedule.version, &partial.daemon_sets),
                     (schedule.version, &daemon_sets),
                 )
             };
-            let stay = old.reached.iter().filter(may_stay).map(|schedule| Reached {
-                from: schedule.version,
-                is_roll: false,
-                ..*schedule
-            });
-            let at_most = self.cost_limit(old, slack);
+            let stay = old
+                .reached
+                .iter()
+                .filter(may_stay)
+                .map(|schedule| ReachedVersion {
+                    from: schedule.version,
+                    is_roll: false,
+                    ..*schedule
+                });
+            let at_most = self.cost_limit_for_node_group(old, slack);
             let Some(found) = self.reachable_versions(position, slot, &daemon_sets, stay, at_most) else {
                 return;
             };
@@ -279,26 +291,30 @@ impl BestFirst<'_> {
             late,
             daemon_set_cost: partial.daemon_set_cost,
             daemon_set_low: partial.daemon_set_low + u32::from(low),
-            parent: index,
-            event: Event::Update { daemon_set, to },
-            rank: Rank::lowest(),
+            parent: partial_schedule_index,
+            event: ScheduleEvent::Update {
+                daemon_set: daemon_set_index,
+                to,
+            },
+            rank: ScheduleRank::zero_cost(),
             is_beaten: false,
         };
-        self.push_unless_beaten(partial);
+        self.queue_unless_dominated(partial);
     }
 
-    /// Makes the hop, or ends the schedule after the last slot.
-    fn try_hop(&mut self, index: usize) {
-        let partial = &self.partials[index];
+    /// Queues the partial schedule that follows this one by the next control plane upgrade, if that breaks no rule. If no
+    /// such upgrade is left, it queues the finished schedule.
+    fn queue_control_plane_upgrade(&mut self, partial_schedule_index: usize) {
+        let partial = &self.partials[partial_schedule_index];
         let (model, slot) = (self.search.model, partial.slot);
-        let slack = self.allowed_extra_cost(index);
-        let hop = model.hop(slot);
+        let slack = self.cost_headroom_under_query_limit(partial_schedule_index);
+        let hop = model.control_plane_upgrade_after(slot);
         let daemon_sets: Rc<[PlannedVersion]> = match hop {
             Some(hop) => {
                 let daemon_sets = self.subproblem.daemon_sets.iter().zip(partial.daemon_sets.iter());
                 daemon_sets
                     .map(|(daemon_set, version)| {
-                        Model::daemon_set_version_after_hop(daemon_set, *version, hop)
+                        UpgradeModel::proxy_version_after_apiserver_upgrade(daemon_set, *version, hop)
                     })
                     .collect()
             }
@@ -306,10 +322,10 @@ impl BestFirst<'_> {
         };
         let mut schedules = Vec::with_capacity(partial.schedules.len());
         for (position, old) in partial.schedules.iter().enumerate() {
-            let group = self.group(position);
+            let group = self.node_group_at(position);
             let passed = old.reached.iter().filter_map(|schedule| {
                 let version = match hop {
-                    Some(_) => model.version_after_hop(
+                    Some(_) => model.legal_version_after_apiserver_upgrade(
                         group,
                         schedule.version,
                         (&partial.daemon_sets, &daemon_sets),
@@ -317,15 +333,20 @@ impl BestFirst<'_> {
                     )?,
                     None => schedule.version,
                 };
-                Some(Reached {
+                Some(ReachedVersion {
                     version,
                     cost: schedule.cost
-                        + model.unfinished_cost(group, schedule.version, &partial.daemon_sets, slot),
+                        + model.penalty_for_work_left_undone(
+                            group,
+                            schedule.version,
+                            &partial.daemon_sets,
+                            slot,
+                        ),
                     from: schedule.version,
                     is_roll: false,
                 })
             });
-            let at_most = self.cost_limit(old, slack);
+            let at_most = self.cost_limit_for_node_group(old, slack);
             let Some(found) = self.reachable_versions(position, slot + 1, &daemon_sets, passed, at_most)
             else {
                 return;
@@ -333,8 +354,8 @@ impl BestFirst<'_> {
             schedules.push(Rc::new(found));
         }
         let daemon_sets_now = self.subproblem.daemon_sets.iter().zip(partial.daemon_sets.iter());
-        let unfinished =
-            daemon_sets_now.filter(|(daemon_set, version)| model.is_unfinished(daemon_set, **version, slot));
+        let unfinished = daemon_sets_now
+            .filter(|(daemon_set, version)| model.daemon_set_misses_target(daemon_set, **version, slot));
         let unfinished = unfinished.count();
         let partial = PartialSchedule {
             slot: slot + 1,
@@ -343,17 +364,18 @@ impl BestFirst<'_> {
             updates: partial.updates,
             late: partial.late,
             daemon_set_cost: partial.daemon_set_cost
-                + model.unfinished_daemon_set_cost() * Cost::try_from(unfinished).unwrap_or_default(),
+                + model.penalty_for_daemon_set_below_target()
+                    * Cost::try_from(unfinished).unwrap_or_default(),
             daemon_set_low: partial.daemon_set_low,
-            parent: index,
-            event: Event::Hop,
-            rank: Rank::lowest(),
+            parent: partial_schedule_index,
+            event: ScheduleEvent::Hop,
+            rank: ScheduleRank::zero_cost(),
             is_beaten: false,
         };
-        self.push_unless_beaten(partial);
+        self.queue_unless_dominated(partial);
     }
 
-    fn push_unless_beaten(&mut self, mut partial: PartialSchedule) {
+    fn queue_unless_dominated(&mut self, mut partial: PartialSchedule) {
         let rank = self.rank_of(&partial);
         if self.query.at_most.is_some_and(|most| rank.counts > most) {
             return;
@@ -383,7 +405,7 @@ impl BestFirst<'_> {
             None => partial.schedules.len(),
         };
         self.search.work.spend(WORK_TO_STORE_GROUP * (new + 1));
-        self.open.push(Entry {
+        self.open.push(SearchQueueEntry {
             rank,
             slot: partial.slot,
             partial: index,
@@ -394,25 +416,30 @@ impl BestFirst<'_> {
     }
 
     /// A lower bound for the cost of any complete schedule that continues `partial`.
-    fn rank_of(&self, partial: &PartialSchedule) -> Rank {
+    fn rank_of(&self, partial: &PartialSchedule) -> ScheduleRank {
         let scale = self.search.model.scale;
         let mut cost = partial.daemon_set_cost;
         let mut updates = vec![0u32; self.subproblem.daemon_sets.len()];
         for (position, schedules) in partial.schedules.iter().enumerate() {
             cost += schedules.least;
-            for (&daemon_set, &needed) in self.group(position).daemon_sets.iter().zip(&schedules.updates) {
+            for (&daemon_set, &needed) in self
+                .node_group_at(position)
+                .daemon_sets
+                .iter()
+                .zip(&schedules.updates)
+            {
                 updates[daemon_set] = updates[daemon_set].max(needed);
             }
         }
         let compares_tie_breaks = self.query.objective == Objective::TieBreaks;
-        Rank {
-            counts: Counts {
-                before_windows: scale.part_before_windows(cost),
+        ScheduleRank {
+            counts: PrimaryCost {
+                before_windows: scale.violation_and_node_upgrade_cost(cost),
                 updates: partial.updates + updates.iter().sum::<u32>(),
             },
             late: partial.late,
             after_updates: if compares_tie_breaks {
-                scale.part_after_updates(cost)
+                scale.tie_break_cost(cost)
             } else {
                 0
             },

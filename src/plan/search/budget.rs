@@ -2,22 +2,24 @@
 
 use std::cell::Cell;
 
-/// The limit on steps for one search. A step is to find the schedules of a group once.
+/// The work limit for one search. One unit of work is to find the reachable versions of a node group once.
 pub(crate) const STEPS_PER_SEARCH: u64 = 1_000_000;
-/// The limit on steps for all searches for the cheapest schedule together.
+/// The work limit for all searches for the cheapest schedule together, in the units of [`STEPS_PER_SEARCH`].
 const CHEAPEST_SEARCH_STEPS: u64 = 2_500_000;
-/// The limit on steps for all searches that accept any schedule. They run where a search for the cheapest was stopped.
+/// The work limit for all searches that accept any valid schedule. They run where a search for the cheapest has reached
+/// its own limit.
 const FALLBACK_SEARCH_STEPS: u64 = 2_000_000;
-/// The limit on steps for all tables that are made for single groups. A step is one class in one state.
+/// The work limit for computing all tables of least costs for single node groups. One unit is to check one class of
+/// identical nodes at one set of versions.
 const TABLE_STEPS: u64 = 4_000_000;
 
-/// The number of steps that a search may still take.
+/// The units of computing work that a search may still spend.
 #[derive(Debug)]
-pub(crate) struct StepAllowance(Cell<u64>);
+pub(crate) struct WorkAllowance(Cell<u64>);
 
-impl StepAllowance {
-    pub(crate) const fn new(steps: u64) -> Self {
-        Self(Cell::new(steps))
+impl WorkAllowance {
+    pub(crate) const fn new(search_steps: u64) -> Self {
+        Self(Cell::new(search_steps))
     }
 
     pub(crate) const fn steps_left(&self) -> u64 {
@@ -32,9 +34,10 @@ impl StepAllowance {
         self.0.set(self.steps_left().saturating_sub(steps as u64));
     }
 
-    /// Runs `task` with at most `at_most` of the remaining steps, and deducts the steps that it used.
-    pub(crate) fn run_with_at_most<T>(&self, at_most: u64, task: impl FnOnce(&Self) -> T) -> T {
-        let lent = at_most.min(self.steps_left());
+    /// Runs `task` with an allowance of at most `max_steps` of the remaining units of work, and deducts the units that it
+    /// used.
+    pub(crate) fn run_with_at_most<T>(&self, max_steps: u64, task: impl FnOnce(&Self) -> T) -> T {
+        let lent = max_steps.min(self.steps_left());
         let lent_work = Self::new(lent);
         let result = task(&lent_work);
         self.0.set(self.steps_left() - (lent - lent_work.steps_left()));
@@ -42,27 +45,28 @@ impl StepAllowance {
     }
 }
 
-/// All limits on the work for one plan.
+/// The limits on the computing work that the planner may spend on one plan.
 #[derive(Debug)]
-pub(crate) struct Budget {
-    /// The work for finding the cheapest plan.
-    pub least: StepAllowance,
-    /// The work for finding any plan, if the cheapest is not found.
-    pub any: StepAllowance,
-    /// The work for the tables of lower bounds.
-    pub tables: StepAllowance,
-    /// The most updates in a plan. Each is a step with its own commands.
+pub(crate) struct SearchBudget {
+    /// The computing work that is left for finding the cheapest plan.
+    pub least: WorkAllowance,
+    /// The computing work that is left for finding any valid plan, if the cheapest is not found.
+    pub any: WorkAllowance,
+    /// The computing work that is left for the tables of lower cost bounds, which guide the search.
+    pub tables: WorkAllowance,
+    /// The most updates of kube-proxy workloads that a plan may have. Each is a step with its own commands.
     pub updates: u32,
-    /// How many sets of windows are tried if few windows and few updates are conflicting goals.
+    /// How many sets of maintenance windows are tried, if the fewest windows and the fewest kube-proxy updates cannot
+    /// both be had.
     pub window_sets: usize,
 }
 
-impl Default for Budget {
+impl Default for SearchBudget {
     fn default() -> Self {
         Self {
-            least: StepAllowance::new(CHEAPEST_SEARCH_STEPS),
-            any: StepAllowance::new(FALLBACK_SEARCH_STEPS),
-            tables: StepAllowance::new(TABLE_STEPS),
+            least: WorkAllowance::new(CHEAPEST_SEARCH_STEPS),
+            any: WorkAllowance::new(FALLBACK_SEARCH_STEPS),
+            tables: WorkAllowance::new(TABLE_STEPS),
             updates: 20_000,
             window_sets: 300,
         }

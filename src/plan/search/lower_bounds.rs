@@ -7,64 +7,75 @@ use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 use std::rc::Rc;
 
-use super::bound::Bound;
-use super::bound_table::{BoundTable, SlotSet, TableMaker};
-use super::budget::StepAllowance;
-use super::model::{Cost, Model};
+use super::bound::CostLowerBound;
+use super::bound_table::{CostBoundTable, CostTableBuilder, SlotSet};
+use super::budget::WorkAllowance;
+use super::model::{Cost, UpgradeModel};
 use crate::inventory::Workload;
 use crate::inventory::version::Minor;
-use crate::plan::problem::group_version::GroupVersion;
+use crate::plan::problem::group_version::NodeGroupVersion;
 use crate::plan::problem::groups::{
-    DaemonSet, DaemonSetShape, Follows, NodeClass, NodeGroup, PlannedVersion, Profile, Subproblem,
+    DaemonSet, DaemonSetShape, IdenticalNodeClass, NodeGroup, NodeProfile, PlannedVersion, Subproblem,
+    UpgradedWith,
 };
 
-/// The properties that decide the table of a group.
+/// The properties that decide the least costs of a node group whose nodes all run one minor. Groups that agree in them
+/// share one cost table.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(
     clippy::struct_excessive_bools,
     reason = "each is a claim of its own about the nodes"
 )]
-struct GroupKind {
-    /// Whether the platform updates the group's DaemonSet in each hop; `None` without a DaemonSet.
+struct SharedCostTableKey {
+    /// Whether the platform updates the group's kube-proxy DaemonSet in each control plane upgrade; `None` without a
+    /// DaemonSet.
     daemon_set: Option<bool>,
     has_static: bool,
     is_planned: bool,
     in_rollout: bool,
-    follows: Follows,
+    follows: UpgradedWith,
     is_partial: bool,
-    /// The lowest minor that a roll may reach, if a node outside the group sets it. A floor from inside the group has no
-    /// effect after the first roll.
+    /// The lowest minor that the node group may be upgraded to, because a node of the same pool outside the group already
+    /// runs it. A newer node inside the group is ignored here: it limits nothing after the group's first upgrade.
     floor: Option<Minor>,
 }
 
-/// The most work for the tables of one set of bounds. It limits their memory to 32 MB.
+/// The most computing work for the cost tables of one [`RemainingCostLowerBounds`]. It limits their memory to 32 MB.
 const WORK_PER_SET_OF_BOUNDS: u64 = 1_000_000;
 
-/// The bounds of all groups.
-pub(crate) struct LowerBounds {
-    /// The bounds by subproblem and group: one for each DaemonSet of the group in their order, or a single one if it has
-    /// none.
-    subproblems: Vec<Vec<Vec<GroupBound>>>,
+/// Lower bounds on the remaining cost of every node group in the cluster. They guide the search.
+pub(crate) struct RemainingCostLowerBounds {
+    /// The cost bounds, indexed by independent part of the cluster and then by node group. A group has one for each of
+    /// its DaemonSets in their order, or a single one if it has none.
+    subproblems: Vec<Vec<Vec<NodeGroupCostBound>>>,
 }
 
-/// The least cost of a group with one of its DaemonSets. Without tables it is 0, which is never too high.
+/// A lower bound on the remaining cost of a node group with one of its DaemonSets. If no cost table could be computed it
+/// is 0, which is never too high.
 #[derive(Default)]
-pub(crate) struct GroupBound {
-    /// The group's own table, and in `kind` the shared one, each with the number by which its costs are multiplied.
-    own: Option<(Rc<BoundTable>, Cost)>,
-    kind: Option<(Rc<BoundTable>, Cost)>,
+pub(crate) struct NodeGroupCostBound {
+    /// The table of least remaining costs that was computed for this group's own mix of versions, and the factor by which
+    /// its costs are multiplied: the number of nodes if they are all identical, else 1. `kind` holds the table that
+    /// similar groups share, in the same form.
+    own: Option<(Rc<CostBoundTable>, Cost)>,
+    kind: Option<(Rc<CostBoundTable>, Cost)>,
 }
 
-impl GroupBound {
-    /// The least cost from a slot and these versions on.
-    pub(crate) fn least_cost_from(
+impl NodeGroupCostBound {
+    /// The least remaining cost from the period `from_slot` to the end of the plan, if the DaemonSet and the node group
+    /// have these versions.
+    pub(crate) fn least_remaining_cost(
         &self,
-        slot: usize,
-        daemon_set: PlannedVersion,
-        version: GroupVersion,
-    ) -> Bound {
-        let of = |(table, size): &(Rc<BoundTable>, Cost)| {
-            Some(table.least_cost_from(slot, daemon_set, version)?.scaled(*size))
+        from_slot: usize,
+        daemon_set_version: PlannedVersion,
+        group_version: NodeGroupVersion,
+    ) -> CostLowerBound {
+        let of = |(table, size): &(Rc<CostBoundTable>, Cost)| {
+            Some(
+                table
+                    .least_remaining_cost(from_slot, daemon_set_version, group_version)?
+                    .scaled_by_node_count(*size),
+            )
         };
         let own = self.own.as_ref().and_then(of);
         own.or_else(|| self.kind.as_ref().and_then(of))
@@ -72,16 +83,21 @@ impl GroupBound {
     }
 }
 
-impl LowerBounds {
-    /// The bounds if nodes are rolled and DaemonSets updated only in these slots.
-    pub(crate) fn new(model: &Model<'_>, rolls_in: SlotSet, updates_in: SlotSet) -> Self {
+impl RemainingCostLowerBounds {
+    /// Computes the cost bounds, given the periods between control plane upgrades in which nodes may be upgraded
+    /// (`node_upgrade_slots`) and DaemonSets updated (`proxy_update_slots`).
+    pub(crate) fn new(
+        model: &UpgradeModel<'_>,
+        node_upgrade_slots: SlotSet,
+        proxy_update_slots: SlotSet,
+    ) -> Self {
         let tables = &model.budget.tables;
         tables.run_with_at_most(WORK_PER_SET_OF_BOUNDS.min(tables.steps_left() / 2), |work| {
-            let mut tables = Tables {
-                maker: TableMaker {
+            let mut tables = CostTableCache {
+                maker: CostTableBuilder {
                     model,
-                    rolls_in,
-                    updates_in,
+                    rolls_in: node_upgrade_slots,
+                    updates_in: proxy_update_slots,
                 },
                 work,
                 kinds: HashMap::new(),
@@ -91,7 +107,7 @@ impl LowerBounds {
                 subproblem
                     .groups
                     .iter()
-                    .map(|group| tables.bounds_of_group(subproblem, group))
+                    .map(|group| tables.cost_bound_per_daemon_set(subproblem, group))
                     .collect()
             };
             Self {
@@ -100,37 +116,45 @@ impl LowerBounds {
         })
     }
 
-    /// The bounds of a group: one for each of its DaemonSets in their order, or a single one if it has none.
-    pub(crate) fn of_node_group(&self, subproblem: usize, group: usize) -> &[GroupBound] {
-        &self.subproblems[subproblem][group]
+    /// The cost bounds of a node group: one for each of its DaemonSets in their order, or a single one if it has none.
+    pub(crate) fn bounds_of_node_group(
+        &self,
+        subproblem_index: usize,
+        group_index: usize,
+    ) -> &[NodeGroupCostBound] {
+        &self.subproblems[subproblem_index][group_index]
     }
 
-    /// Whether the work was enough for all tables of a subproblem.
-    pub(crate) fn is_complete(&self, subproblem: usize) -> bool {
-        let mut bounds = self.subproblems[subproblem].iter().flatten();
+    /// Whether every node group in this part of the cluster got its cost tables before the work allowance ran out.
+    pub(crate) fn has_all_cost_tables(&self, subproblem_index: usize) -> bool {
+        let mut bounds = self.subproblems[subproblem_index].iter().flatten();
         bounds.all(|bound| bound.own.is_some() || bound.kind.is_some())
     }
 }
 
-/// Makes each table once.
-struct Tables<'a> {
-    maker: TableMaker<'a>,
-    work: &'a StepAllowance,
-    kinds: HashMap<GroupKind, Rc<BoundTable>>,
-    own: HashMap<(NodeGroup, Option<DaemonSetShape>), Rc<BoundTable>>,
+/// Computes the tables of least costs for node groups, and caches them so that equal groups share one.
+struct CostTableCache<'a> {
+    maker: CostTableBuilder<'a>,
+    work: &'a WorkAllowance,
+    kinds: HashMap<SharedCostTableKey, Rc<CostBoundTable>>,
+    own: HashMap<(NodeGroup, Option<DaemonSetShape>), Rc<CostBoundTable>>,
 }
 
-impl Tables<'_> {
-    fn bounds_of_group(&mut self, subproblem: &Subproblem, group: &NodeGroup) -> Vec<GroupBound> {
+impl CostTableCache<'_> {
+    fn cost_bound_per_daemon_set(
+        &mut self,
+        subproblem: &Subproblem,
+        group: &NodeGroup,
+    ) -> Vec<NodeGroupCostBound> {
         let daemon_sets =
             (0..group.daemon_sets.len().max(1)).map(|position| group.daemon_sets.get(position).copied());
         let bounds = daemon_sets.map(|daemon_set| {
             self.work.spend(group.classes.len());
             if self.work.is_spent() {
-                return GroupBound::default();
+                return NodeGroupCostBound::default();
             }
-            let bound = self.bound_of_group(
-                group.reduced_to_daemon_set(daemon_set),
+            let bound = self.cost_bound_of_node_group(
+                group.with_pods_of_only_one_daemon_set(daemon_set),
                 daemon_set.map(|daemon_set| &subproblem.daemon_sets[daemon_set]),
             );
             bound.unwrap_or_default()
@@ -138,59 +162,71 @@ impl Tables<'_> {
         bounds.collect()
     }
 
-    /// The bound of a group with one DaemonSet or none; `None` if too little work is left to make its tables.
-    fn bound_of_group(&mut self, mut group: NodeGroup, daemon_set: Option<&DaemonSet>) -> Option<GroupBound> {
+    /// The cost bound of a node group with one DaemonSet or none; `None` if the work allowance runs out while its tables
+    /// are computed.
+    fn cost_bound_of_node_group(
+        &mut self,
+        mut group: NodeGroup,
+        daemon_set: Option<&DaemonSet>,
+    ) -> Option<NodeGroupCostBound> {
         let (maker, work) = (&self.maker, self.work);
         let size = Cost::from(group.node_count());
-        let kind = match shared_kind_of(&group, daemon_set).map(|kind| self.kinds.entry(kind)) {
+        let kind = match shared_cost_table_key(&group, daemon_set).map(|kind| self.kinds.entry(kind)) {
             Some(Entry::Occupied(known)) => Some(Rc::clone(known.get())),
             Some(Entry::Vacant(new)) => {
-                let (sample, daemon_set) = maker.sample_of_kind(*new.key());
-                let table = maker.make_table(&sample, daemon_set.as_ref(), None, work)?;
+                let (sample, daemon_set) = maker.sample_group_and_daemon_set_for(*new.key());
+                let table = maker.build_table(&sample, daemon_set.as_ref(), None, work)?;
                 Some(Rc::clone(new.insert(Rc::new(table))))
             }
             None => None,
         };
         let is_covered = kind.is_some()
             && group.version_today().minor.is_some()
-            && daemon_set.is_none_or(|daemon_set| daemon_set.version_today().is_some());
+            && daemon_set.is_none_or(|daemon_set| daemon_set.common_pod_minor_today().is_some());
         // Equal nodes cost a multiple of one of them, so groups of any size share that table.
         let factor = match &mut group.classes[..] {
             [class] => Cost::from(std::mem::replace(&mut class.size, 1)),
             _ => 1,
         };
-        let own = match (!is_covered).then(|| self.own.entry((group, daemon_set.map(DaemonSet::shape)))) {
+        let own = match (!is_covered).then(|| {
+            self.own
+                .entry((group, daemon_set.map(DaemonSet::planning_properties)))
+        }) {
             Some(Entry::Occupied(known)) => Some(Rc::clone(known.get())),
             Some(Entry::Vacant(new)) => {
-                let table = maker.make_table(&new.key().0, daemon_set, kind.as_deref(), work)?;
+                let table = maker.build_table(&new.key().0, daemon_set, kind.as_deref(), work)?;
                 Some(Rc::clone(new.insert(Rc::new(table))))
             }
             None => None,
         };
-        Some(GroupBound {
+        Some(NodeGroupCostBound {
             own: own.map(|own| (own, factor)),
             kind: kind.map(|kind| (kind, size)),
         })
     }
 }
 
-impl TableMaker<'_> {
-    /// A node that has been moved, and its DaemonSet, as an example of a kind.
-    fn sample_of_kind(&self, kind: GroupKind) -> (NodeGroup, Option<DaemonSet>) {
+impl CostTableBuilder<'_> {
+    /// A made-up group of one node with the properties in `table_key`, and its DaemonSet. The cost table that all such
+    /// groups share is computed for it.
+    fn sample_group_and_daemon_set_for(
+        &self,
+        table_key: SharedCostTableKey,
+    ) -> (NodeGroup, Option<DaemonSet>) {
         let low = self.model.base;
-        let profile = Profile {
+        let profile = NodeProfile {
             kubelet: Some(low),
-            statics: kind.has_static.then_some(low).into_iter().collect(),
-            pods: kind.daemon_set.map(|_| (0, low)).into_iter().collect(),
-            in_rollout: kind.in_rollout,
-            is_planned: kind.is_planned,
-            follows: kind.follows,
-            floor: kind.floor,
-            ..Profile::empty()
+            statics: table_key.has_static.then_some(low).into_iter().collect(),
+            pods: table_key.daemon_set.map(|_| (0, low)).into_iter().collect(),
+            in_rollout: table_key.in_rollout,
+            is_planned: table_key.is_planned,
+            follows: table_key.follows,
+            floor: table_key.floor,
+            ..NodeProfile::empty()
         };
-        let mut group = NodeGroup::new(NodeClass::new(profile, 1));
-        group.is_partial = kind.is_partial;
-        let daemon_set = kind.daemon_set.map(|follows| DaemonSet {
+        let mut group = NodeGroup::with_single_class(IdenticalNodeClass::new(profile, 1));
+        group.is_partial = table_key.is_partial;
+        let daemon_set = table_key.daemon_set.map(|follows| DaemonSet {
             workload: Workload::Stem("".into()),
             nodes: Vec::new(),
             unlisted: Vec::new(),
@@ -202,15 +238,16 @@ impl TableMaker<'_> {
     }
 }
 
-/// The kind whose table applies to a group once all its nodes run one minor; `None` if they would still differ.
-fn shared_kind_of(group: &NodeGroup, daemon_set: Option<&DaemonSet>) -> Option<GroupKind> {
+/// The key of the shared cost table that applies to `group` once all its nodes run one minor; `None` if they would still
+/// differ in other ways.
+fn shared_cost_table_key(group: &NodeGroup, daemon_set: Option<&DaemonSet>) -> Option<SharedCostTableKey> {
     let first = &group.classes.first()?.profile;
     first.kubelet?;
     let follows = group.follows?;
     let profile = || group.classes.iter().map(|class| &class.profile);
     profile()
         .all(|profile| profile.in_rollout == first.in_rollout)
-        .then(|| GroupKind {
+        .then(|| SharedCostTableKey {
             daemon_set: daemon_set.map(|daemon_set| daemon_set.follows),
             has_static: profile().any(|profile| !profile.statics.is_empty()),
             is_planned: group.is_planned,
@@ -218,7 +255,7 @@ fn shared_kind_of(group: &NodeGroup, daemon_set: Option<&DaemonSet>) -> Option<G
             follows,
             is_partial: group.is_partial,
             floor: group
-                .lowest_minor_for_roll()
+                .lowest_allowed_upgrade_minor()
                 .filter(|&floor| profile().all(|profile| profile.kubelet < Some(floor))),
         })
 }

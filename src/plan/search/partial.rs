@@ -4,62 +4,69 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-use super::model::{Cost, Counts, Move};
-use super::reachable::Reachable;
+use super::model::{Cost, NodeOrProxyUpgrade, PrimaryCost};
+use super::reachable::ReachableVersions;
 use crate::inventory::version::Minor;
 use crate::plan::problem::groups::PlannedVersion;
 
-/// No path has more slots than this.
+/// The most periods before, between and after control plane upgrades that a plan can have.
 pub(crate) const MAX_SLOTS: usize = 48;
 
 #[derive(Clone, Copy)]
-pub(crate) enum Event {
+pub(crate) enum ScheduleEvent {
     Start,
     Update { daemon_set: usize, to: Minor },
     Hop,
 }
 
-/// The moves of the DaemonSets up to some point, and what they allow for the node groups.
+/// A state of the search: the kube-proxy updates and control plane upgrades up to some point, and the versions that each
+/// node group can have reached by then.
 pub(crate) struct PartialSchedule {
     pub(crate) slot: usize,
     pub(crate) daemon_sets: Rc<[PlannedVersion]>,
-    /// For each group, the versions that it can have reached.
-    pub(crate) schedules: Vec<Rc<Reachable>>,
+    /// For each node group, the versions that it can have reached.
+    pub(crate) schedules: Vec<Rc<ReachableVersions>>,
     pub(crate) updates: u32,
-    /// The number of updates in each slot. `[0, 2]` is less than `[1, 1]`, so later updates win.
+    /// The number of kube-proxy updates in each period between control plane upgrades. `[0, 2]` is less than `[1, 1]`, so
+    /// later updates win.
     pub(crate) late: [u8; MAX_SLOTS],
     /// The cost of DaemonSets that do not reach the target.
     pub(crate) daemon_set_cost: Cost,
-    /// The minors by which updates stay below the apiservers: 1 for an update to 1.32 under 1.33.
+    /// A tie-break that prefers kube-proxy updates to high minors. It sums, over all updates, how many minors each stays
+    /// below the oldest kube-apiserver: 1 for an update to 1.32 under kube-apiserver 1.33.
     pub(crate) daemon_set_low: u32,
     pub(crate) parent: usize,
-    pub(crate) event: Event,
-    pub(crate) rank: Rank,
+    pub(crate) event: ScheduleEvent,
+    pub(crate) rank: ScheduleRank,
     pub(crate) is_beaten: bool,
 }
 
-/// The least cost of a partial schedule, in the order of comparison.
+/// The priority of a partial schedule in the search: the least cost that it can end with. The fields are compared in
+/// order, and lower is better.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Rank {
-    pub(crate) counts: Counts,
+pub(crate) struct ScheduleRank {
+    pub(crate) counts: PrimaryCost,
     pub(crate) late: [u8; MAX_SLOTS],
     pub(crate) after_updates: Cost,
     pub(crate) daemon_set_low: u32,
 }
 
 #[derive(PartialEq, Eq)]
-pub(crate) struct Entry {
-    pub(crate) rank: Rank,
-    /// The slot that the partial schedule has reached. Among entries of equal rank, the latest slot is examined first.
+pub(crate) struct SearchQueueEntry {
+    pub(crate) rank: ScheduleRank,
+    /// How many control plane upgrades the partial schedule has passed. Among entries of equal rank, the furthest is
+    /// examined first.
     pub(crate) slot: usize,
     pub(crate) partial: usize,
-    /// How many moves of the schedule were tried. It has one move for the hop, and one for each DaemonSet.
+    /// How many ways to continue the partial schedule were tried. The first is the next control plane upgrade; then comes
+    /// one for updating each DaemonSet.
     pub(crate) tried: usize,
-    /// Whether any schedule will do, so that the furthest is examined first whatever its rank.
+    /// Whether the search accepts any valid schedule. The entry that has come furthest is then examined first, whatever
+    /// it costs.
     pub(crate) any: bool,
 }
 
-impl Ord for Entry {
+impl Ord for SearchQueueEntry {
     fn cmp(&self, other: &Self) -> Ordering {
         let furthest = self.slot.cmp(&other.slot);
         let least = other.rank.cmp(&self.rank);
@@ -72,7 +79,7 @@ impl Ord for Entry {
     }
 }
 
-impl PartialOrd for Entry {
+impl PartialOrd for SearchQueueEntry {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
@@ -92,13 +99,13 @@ pub(crate) fn is_at_least_as_good(one: &PartialSchedule, other: &PartialSchedule
             .schedules
             .iter()
             .zip(&other.schedules)
-            .all(|(one, other)| Rc::ptr_eq(one, other) || one.is_nowhere_costlier_than(other))
+            .all(|(one, other)| Rc::ptr_eq(one, other) || one.reaches_all_versions_as_cheaply_as(other))
 }
 
-impl Rank {
-    pub(crate) const fn lowest() -> Self {
+impl ScheduleRank {
+    pub(crate) const fn zero_cost() -> Self {
         Self {
-            counts: Counts {
+            counts: PrimaryCost {
                 before_windows: 0,
                 updates: 0,
             },
@@ -109,42 +116,50 @@ impl Rank {
     }
 }
 
-/// The moves that lead to a partial schedule, by slot.
-pub(crate) fn moves_leading_to(
+/// The node upgrades and kube-proxy updates that lead to `partials[final_partial_index]`, as one list for each period
+/// between control plane upgrades.
+pub(crate) fn upgrades_per_slot_leading_to(
     partials: &[PartialSchedule],
-    end_index: usize,
+    final_partial_index: usize,
     last_slot: usize,
-) -> Vec<Vec<Move>> {
-    let parent =
-        |&index: &usize| (!matches!(partials[index].event, Event::Start)).then_some(partials[index].parent);
-    let mut chain: Vec<usize> = std::iter::successors(Some(end_index), parent).collect();
+) -> Vec<Vec<NodeOrProxyUpgrade>> {
+    let parent = |&index: &usize| {
+        (!matches!(partials[index].event, ScheduleEvent::Start)).then_some(partials[index].parent)
+    };
+    let mut chain: Vec<usize> = std::iter::successors(Some(final_partial_index), parent).collect();
     chain.reverse();
-    let rolls = rolls_in_chain(partials, &chain);
-    let mut moves: Vec<Vec<Move>> = vec![Vec::new(); last_slot + 1];
+    let rolls = node_upgrades_per_state_on_search_path(partials, &chain);
+    let mut moves: Vec<Vec<NodeOrProxyUpgrade>> = vec![Vec::new(); last_slot + 1];
     for (index, rolls) in chain.into_iter().zip(rolls) {
         let partial = &partials[index];
         let Some(moves) = moves.get_mut(partial.slot) else {
             continue;
         };
-        if let Event::Update { daemon_set, to } = partial.event {
-            moves.push(Move::Update { daemon_set, to });
+        if let ScheduleEvent::Update { daemon_set, to } = partial.event {
+            moves.push(NodeOrProxyUpgrade::Update { daemon_set, to });
         }
         moves.extend(rolls);
     }
     moves
 }
 
-/// The rolls within each partial schedule of a chain.
-fn rolls_in_chain(partials: &[PartialSchedule], chain: &[usize]) -> Vec<Vec<Move>> {
-    let mut rolls: Vec<Vec<Move>> = vec![Vec::new(); chain.len()];
-    let groups = chain.first().map_or(0, |&first| partials[first].schedules.len());
+/// The node upgrades that the cheapest schedule makes at each of its search states. `partial_indexes_on_path` lists those
+/// states from first to last, as indexes in `partials`.
+fn node_upgrades_per_state_on_search_path(
+    partials: &[PartialSchedule],
+    partial_indexes_on_path: &[usize],
+) -> Vec<Vec<NodeOrProxyUpgrade>> {
+    let mut rolls: Vec<Vec<NodeOrProxyUpgrade>> = vec![Vec::new(); partial_indexes_on_path.len()];
+    let groups = partial_indexes_on_path
+        .first()
+        .map_or(0, |&first| partials[first].schedules.len());
     #[expect(
         clippy::needless_range_loop,
         reason = "it indexes every partial schedule of the chain"
     )]
     for position in 0..groups {
-        let of = |at: usize| &partials[chain[at]].schedules[position];
-        let end = of(chain.len() - 1)
+        let of = |at: usize| &partials[partial_indexes_on_path[at]].schedules[position];
+        let end = of(partial_indexes_on_path.len() - 1)
             .reached
             .iter()
             .min_by_key(|schedule| schedule.cost);
@@ -153,13 +168,20 @@ fn rolls_in_chain(partials: &[PartialSchedule], chain: &[usize]) -> Vec<Vec<Move
         };
         // If an update did not affect a group, its schedules are those of the previous partial schedule.
         let is_new = |&at: &usize| at == 0 || !Rc::ptr_eq(of(at), of(at - 1));
-        for at in (0..chain.len()).rev().filter(is_new) {
-            while let Some(roll) = of(at).way_to_version(version).filter(|schedule| schedule.is_roll) {
-                rolls[at].extend(version.minor.map(|to| Move::Roll { group: position, to }));
+        for at in (0..partial_indexes_on_path.len()).rev().filter(is_new) {
+            while let Some(roll) = of(at)
+                .cheapest_way_to_version(version)
+                .filter(|schedule| schedule.is_roll)
+            {
+                rolls[at].extend(
+                    version
+                        .minor
+                        .map(|to| NodeOrProxyUpgrade::Roll { group: position, to }),
+                );
                 version = roll.from;
             }
             version = of(at)
-                .way_to_version(version)
+                .cheapest_way_to_version(version)
                 .map_or(version, |schedule| schedule.from);
         }
     }

@@ -2,24 +2,25 @@
 //! are needed by the whole subproblem too.
 
 use super::bound_table::SlotSet;
-use super::budget::StepAllowance;
-use super::lower_bounds::GroupBound;
-use super::model::{Cost, Counts, Model};
-use crate::plan::problem::group_version::GroupVersion;
+use super::budget::WorkAllowance;
+use super::lower_bounds::NodeGroupCostBound;
+use super::model::{Cost, PrimaryCost, UpgradeModel};
+use crate::plan::problem::group_version::NodeGroupVersion;
 use crate::plan::problem::groups::{DaemonSet, NodeGroup, PlannedVersion, Subproblem};
-use crate::plan::problem::hops::Hop;
+use crate::plan::problem::hops::ControlPlaneHop;
 
-/// A group with one DaemonSet, or without any.
-pub(crate) struct Relaxation<'a> {
-    model: &'a Model<'a>,
+/// A simplified planning problem with just one node group and at most one of its DaemonSets. It is quick to solve, and
+/// the full problem needs whatever it needs.
+pub(crate) struct SingleGroupRelaxation<'a> {
+    model: &'a UpgradeModel<'a>,
     group: NodeGroup,
     daemon_set: Option<&'a DaemonSet>,
-    bound: &'a GroupBound,
-    work: &'a StepAllowance,
+    bound: &'a NodeGroupCostBound,
+    work: &'a WorkAllowance,
 }
 
-/// The first and the last slot in which the first roll can be made, then the second roll, and so on; likewise for
-/// updates.
+/// When each necessary node upgrade and kube-proxy update can be made: the first and the last possible period between
+/// control plane upgrades, for the first upgrade, then the second, and so on.
 #[derive(Default)]
 pub(crate) struct SlotRanges {
     pub(crate) rolls: Vec<(usize, usize)>,
@@ -30,92 +31,96 @@ pub(crate) struct SlotRanges {
 #[derive(Clone, Copy)]
 struct RelaxedState {
     daemon_set: PlannedVersion,
-    version: GroupVersion,
+    version: NodeGroupVersion,
     cost: Cost,
     updates: u32,
 }
 
-impl<'a> Relaxation<'a> {
-    /// Reduces a subproblem to `group` and its DaemonSet at `position`.
+impl<'a> SingleGroupRelaxation<'a> {
+    /// Reduces a part of the cluster to `group` and one of its DaemonSets, the one at `kept_daemon_set_position` in
+    /// `group.daemon_sets`.
     pub(crate) fn new(
-        model: &'a Model<'a>,
+        model: &'a UpgradeModel<'a>,
         subproblem: &'a Subproblem,
         group: &'a NodeGroup,
-        position: usize,
-        bound: &'a GroupBound,
-        work: &'a StepAllowance,
+        kept_daemon_set_position: usize,
+        remaining_cost_bound: &'a NodeGroupCostBound,
+        work: &'a WorkAllowance,
     ) -> Self {
         work.spend(group.classes.len());
-        let daemon_set = group.daemon_sets.get(position);
+        let daemon_set = group.daemon_sets.get(kept_daemon_set_position);
         Self {
             model,
-            group: group.reduced_to_daemon_set(daemon_set.copied()),
+            group: group.with_pods_of_only_one_daemon_set(daemon_set.copied()),
             daemon_set: daemon_set.map(|&daemon_set| &subproblem.daemon_sets[daemon_set]),
-            bound,
+            bound: remaining_cost_bound,
             work,
         }
     }
 
-    /// The slots in which each necessary roll and update can be made, over all schedules within these slots and up to
-    /// this cost; `None` if there is no schedule. If the number of updates is not limited, they are not counted. Without
-    /// work left, nothing is known and there are no spans.
-    pub(crate) fn slot_ranges(
+    /// For each node upgrade and kube-proxy update that every schedule needs, the first and the last period between
+    /// control plane upgrades in which it can be made. Only schedules within `node_upgrade_slots`, `proxy_update_slots`
+    /// and `cost_limit` count; `None` if there is none. Updates are left out if `cost_limit` does not limit their number.
+    /// If the work allowance runs out, the ranges are empty.
+    pub(crate) fn slot_ranges_of_required_upgrades(
         &self,
-        rolls_in: SlotSet,
-        updates_in: SlotSet,
-        at_most: Counts,
+        node_upgrade_slots: SlotSet,
+        proxy_update_slots: SlotSet,
+        cost_limit: PrimaryCost,
     ) -> Option<SlotRanges> {
         let start = RelaxedState {
-            daemon_set: self.daemon_set.and_then(DaemonSet::version_today),
+            daemon_set: self.daemon_set.and_then(DaemonSet::common_pod_minor_today),
             version: self.group.version_today(),
             cost: 0,
             updates: 0,
         };
-        let mut seen = Occurrences::default();
+        let mut seen = SlotsByUpgradeCount::default();
         let mut states: Vec<RelaxedState> = Vec::new();
-        self.add_state(&mut states, 0, start, at_most);
+        self.add_state_if_new_and_affordable(&mut states, 0, start, cost_limit);
         for slot in 0..=self.model.last {
             let mut next = 0;
             while let Some(&state) = states.get(next) {
                 self.work
-                    .spend(self.group.relative_cost_of_skew_check() + states.len() / 16);
+                    .spend(self.group.work_units_per_skew_check() + states.len() / 16);
                 if self.work.is_spent() {
                     return Some(SlotRanges::default());
                 }
-                if updates_in >> slot & 1 == 1 {
-                    self.add_updated_states(&mut states, slot, state, at_most);
+                if proxy_update_slots >> slot & 1 == 1 {
+                    self.add_states_after_proxy_update(&mut states, slot, state, cost_limit);
                 }
-                if rolls_in >> slot & 1 == 1 {
-                    self.add_rolled_states(&mut states, slot, state, at_most);
+                if node_upgrade_slots >> slot & 1 == 1 {
+                    self.add_states_after_node_upgrade(&mut states, slot, state, cost_limit);
                 }
                 next += 1;
             }
             for state in &states {
-                seen.record_slot_of_nth_move(self.rolls_per_node(state), slot, |seen| &mut seen.rolls);
-                seen.record_slot_of_nth_move(state.updates, slot, |seen| &mut seen.updates);
+                seen.record_count_seen_in_slot(self.upgrades_per_node(state), slot, |seen| &mut seen.rolls);
+                seen.record_count_seen_in_slot(state.updates, slot, |seen| &mut seen.updates);
             }
-            let Some(hop) = self.model.hop(slot) else { break };
+            let Some(hop) = self.model.control_plane_upgrade_after(slot) else {
+                break;
+            };
             let mut after = Vec::new();
             for state in states {
-                self.add_state_after_hop(&mut after, (slot, hop), state, at_most);
+                self.add_state_after_control_plane_upgrade(&mut after, (slot, hop), state, cost_limit);
             }
             states = after;
         }
         let is_reached = |state: &RelaxedState| {
             let cost = state.cost
-                + self.model.unfinished_cost(
+                + self.model.penalty_for_work_left_undone(
                     &self.group,
                     state.version,
-                    &self.daemon_set_versions(state.daemon_set),
+                    &self.version_as_list_if_has_daemon_set(state.daemon_set),
                     self.model.last,
                 );
-            self.model.scale.part_before_windows(cost) <= at_most.before_windows
+            self.model.scale.violation_and_node_upgrade_cost(cost) <= cost_limit.before_windows
         };
         // Only the rolls and updates that every schedule has are necessary.
         states.retain(is_reached);
-        let rolls = states.iter().map(|state| self.rolls_per_node(state)).min()?;
+        let rolls = states.iter().map(|state| self.upgrades_per_node(state)).min()?;
         let updates = states.iter().map(|state| state.updates).min()?;
-        let mut spans = seen.slot_ranges();
+        let mut spans = seen.slot_range_of_each_upgrade();
         spans.rolls.truncate(usize::try_from(rolls).unwrap_or(usize::MAX));
         spans
             .updates
@@ -123,49 +128,52 @@ impl<'a> Relaxation<'a> {
         Some(spans)
     }
 
-    fn daemon_set_versions(&self, daemon_set: PlannedVersion) -> Vec<PlannedVersion> {
-        self.daemon_set.map(|_| daemon_set).into_iter().collect()
+    fn version_as_list_if_has_daemon_set(&self, daemon_set_version: PlannedVersion) -> Vec<PlannedVersion> {
+        self.daemon_set.map(|_| daemon_set_version).into_iter().collect()
     }
 
-    /// How often the nodes of a state were rolled; 0 if not all are rolled together.
-    fn rolls_per_node(&self, state: &RelaxedState) -> u32 {
+    /// How often each node of the group was upgraded on the way to `state`; 0 if the nodes are not all identical.
+    fn upgrades_per_node(&self, state: &RelaxedState) -> u32 {
         if self.group.classes.len() > 1 {
             return 0;
         }
         let rolls = self
             .model
             .scale
-            .node_rolls(self.model.scale.part_before_windows(state.cost));
+            .node_upgrade_count(self.model.scale.violation_and_node_upgrade_cost(state.cost));
         let size = usize::try_from(self.group.node_count())
             .unwrap_or(usize::MAX)
             .max(1);
         u32::try_from(rolls / size).unwrap_or(u32::MAX)
     }
 
-    /// Adds a state from which the end can still be reached at this cost, unless an equally good one exists.
-    fn add_state(
+    /// Adds `state` to `states`, if the plan can be completed from it within `cost_limit` and no equal state is there.
+    /// Returns whether it was added.
+    fn add_state_if_new_and_affordable(
         &self,
         states: &mut Vec<RelaxedState>,
         slot: usize,
         mut state: RelaxedState,
-        at_most: Counts,
+        cost_limit: PrimaryCost,
     ) -> bool {
-        let rest = self.bound.least_cost_from(slot, state.daemon_set, state.version);
-        if rest.is_never() {
+        let rest = self
+            .bound
+            .least_remaining_cost(slot, state.daemon_set, state.version);
+        if rest.is_unreachable() {
             return false;
         }
         let scale = self.model.scale;
-        let before = scale.part_before_windows(state.cost + rest.cost());
-        if before > at_most.before_windows {
+        let before = scale.violation_and_node_upgrade_cost(state.cost + rest.cost());
+        if before > cost_limit.before_windows {
             return false;
         }
-        if at_most.updates == u32::MAX {
+        if cost_limit.updates == u32::MAX {
             state.updates = 0;
-        } else if before == at_most.before_windows {
+        } else if before == cost_limit.before_windows {
             let needed = rest
-                .counts()
-                .fewest_updates_at_cost(scale.part_before_windows(rest.cost()));
-            if state.updates + needed > at_most.updates {
+                .cost_without_tie_breaks()
+                .fewest_proxy_updates_at_cost(scale.violation_and_node_upgrade_cost(rest.cost()));
+            if state.updates + needed > cost_limit.updates {
                 return false;
             }
         }
@@ -181,119 +189,133 @@ impl<'a> Relaxation<'a> {
         is_new
     }
 
-    fn add_updated_states(
+    fn add_states_after_proxy_update(
         &self,
         states: &mut Vec<RelaxedState>,
         slot: usize,
-        state: RelaxedState,
-        at_most: Counts,
+        from_state: RelaxedState,
+        cost_limit: PrimaryCost,
     ) {
         let Some(daemon_set) = self.daemon_set else { return };
-        let before = self.daemon_set_versions(state.daemon_set);
+        let before = self.version_as_list_if_has_daemon_set(from_state.daemon_set);
         for to in self
             .model
-            .possible_update_minors(daemon_set, state.daemon_set, slot)
+            .possible_update_minors(daemon_set, from_state.daemon_set, slot)
         {
             let after = [Some(to)];
             let updated = RelaxedState {
                 daemon_set: Some(to),
-                updates: state.updates + 1,
-                ..state
+                updates: from_state.updates + 1,
+                ..from_state
             };
-            let from = (state.version, before.as_slice());
-            if self.is_within_cost(slot, &updated, at_most)
+            let from = (from_state.version, before.as_slice());
+            if self.can_finish_within_cost_limit(slot, &updated, cost_limit)
                 && self
                     .model
-                    .is_change_legal(&self.group, slot, from, (state.version, &after))
+                    .change_breaks_no_new_rule(&self.group, slot, from, (from_state.version, &after))
             {
-                self.add_state(states, slot, updated, at_most);
+                self.add_state_if_new_and_affordable(states, slot, updated, cost_limit);
             }
         }
     }
 
-    fn add_rolled_states(
+    fn add_states_after_node_upgrade(
         &self,
         states: &mut Vec<RelaxedState>,
         slot: usize,
-        state: RelaxedState,
-        at_most: Counts,
+        from_state: RelaxedState,
+        cost_limit: PrimaryCost,
     ) {
-        let daemon_sets = self.daemon_set_versions(state.daemon_set);
+        let daemon_sets = self.version_as_list_if_has_daemon_set(from_state.daemon_set);
         for (to, moved) in self
             .model
-            .roll_targets_with_node_counts(&self.group, state.version, slot)
+            .upgrade_targets_with_node_counts(&self.group, from_state.version, slot)
         {
-            let version = state.version.rolled_to(to);
-            let from = (state.version, daemon_sets.as_slice());
-            let cost = self.model.roll_cost(&self.group, slot, from, to, moved);
+            let version = from_state.version.upgraded_to(to);
+            let from = (from_state.version, daemon_sets.as_slice());
+            let cost = self.model.node_upgrade_cost(&self.group, slot, from, to, moved);
             let rolled = RelaxedState {
                 version,
-                cost: state.cost + cost - self.model.scale.part_after_updates(cost),
-                ..state
+                cost: from_state.cost + cost - self.model.scale.tie_break_cost(cost),
+                ..from_state
             };
-            if self.is_within_cost(slot, &rolled, at_most)
+            if self.can_finish_within_cost_limit(slot, &rolled, cost_limit)
                 && self
                     .model
-                    .is_change_legal(&self.group, slot, from, (version, &daemon_sets))
+                    .change_breaks_no_new_rule(&self.group, slot, from, (version, &daemon_sets))
             {
-                self.add_state(states, slot, rolled, at_most);
+                self.add_state_if_new_and_affordable(states, slot, rolled, cost_limit);
             }
         }
     }
 
-    fn is_within_cost(&self, slot: usize, state: &RelaxedState, at_most: Counts) -> bool {
-        let rest = self.bound.least_cost_from(slot, state.daemon_set, state.version);
-        !rest.is_never()
-            && self.model.scale.part_before_windows(state.cost + rest.cost()) <= at_most.before_windows
+    fn can_finish_within_cost_limit(
+        &self,
+        slot: usize,
+        state: &RelaxedState,
+        cost_limit: PrimaryCost,
+    ) -> bool {
+        let rest = self
+            .bound
+            .least_remaining_cost(slot, state.daemon_set, state.version);
+        !rest.is_unreachable()
+            && self
+                .model
+                .scale
+                .violation_and_node_upgrade_cost(state.cost + rest.cost())
+                <= cost_limit.before_windows
     }
 
-    fn add_state_after_hop(
+    fn add_state_after_control_plane_upgrade(
         &self,
-        after: &mut Vec<RelaxedState>,
-        (slot, hop): (usize, &Hop),
-        state: RelaxedState,
-        at_most: Counts,
+        next_slot_states: &mut Vec<RelaxedState>,
+        (slot, hop): (usize, &ControlPlaneHop),
+        from_state: RelaxedState,
+        cost_limit: PrimaryCost,
     ) {
-        let before = self.daemon_set_versions(state.daemon_set);
-        let daemon_set = self
-            .daemon_set
-            .and_then(|daemon_set| Model::daemon_set_version_after_hop(daemon_set, state.daemon_set, hop));
-        let daemon_sets = self.daemon_set_versions(daemon_set);
-        let Some(version) =
-            self.model
-                .version_after_hop(&self.group, state.version, (&before, &daemon_sets), slot)
-        else {
+        let before = self.version_as_list_if_has_daemon_set(from_state.daemon_set);
+        let daemon_set = self.daemon_set.and_then(|daemon_set| {
+            UpgradeModel::proxy_version_after_apiserver_upgrade(daemon_set, from_state.daemon_set, hop)
+        });
+        let daemon_sets = self.version_as_list_if_has_daemon_set(daemon_set);
+        let Some(version) = self.model.legal_version_after_apiserver_upgrade(
+            &self.group,
+            from_state.version,
+            (&before, &daemon_sets),
+            slot,
+        ) else {
             return;
         };
         let passed = RelaxedState {
             daemon_set,
             version,
-            cost: state.cost
+            cost: from_state.cost
                 + self
                     .model
-                    .unfinished_cost(&self.group, state.version, &before, slot),
-            ..state
+                    .penalty_for_work_left_undone(&self.group, from_state.version, &before, slot),
+            ..from_state
         };
-        self.add_state(after, slot + 1, passed, at_most);
+        self.add_state_if_new_and_affordable(next_slot_states, slot + 1, passed, cost_limit);
     }
 }
 
-/// For each count of rolls and of updates, the first and the last slot in which a schedule has that count.
+/// For each number of node upgrades, and of kube-proxy updates, the first and the last period of the plan in which some
+/// schedule has made exactly that many.
 #[derive(Default)]
-struct Occurrences {
+struct SlotsByUpgradeCount {
     rolls: Vec<Option<(usize, usize)>>,
     updates: Vec<Option<(usize, usize)>>,
 }
 
-impl Occurrences {
-    fn record_slot_of_nth_move(
+impl SlotsByUpgradeCount {
+    fn record_count_seen_in_slot(
         &mut self,
-        number: u32,
+        upgrade_count: u32,
         slot: usize,
-        slot_ranges_of: impl Fn(&mut Self) -> &mut Vec<Option<(usize, usize)>>,
+        select_node_or_proxy_slot_ranges: impl Fn(&mut Self) -> &mut Vec<Option<(usize, usize)>>,
     ) {
-        let number = usize::try_from(number).unwrap_or_default();
-        let seen = slot_ranges_of(self);
+        let number = usize::try_from(upgrade_count).unwrap_or_default();
+        let seen = select_node_or_proxy_slot_ranges(self);
         if seen.len() <= number {
             seen.resize(number + 1, None);
         }
@@ -301,7 +323,7 @@ impl Occurrences {
         seen[number] = Some((first, slot));
     }
 
-    fn slot_ranges(&self) -> SlotRanges {
+    fn slot_range_of_each_upgrade(&self) -> SlotRanges {
         // If some schedule has made its first roll by slot 1 (at 1.31), and another is still without one in slot 2 (at
         // 1.32), the first roll lies in slots 1 to 2. The same holds for the second roll, and for updates.
         let of = |seen: &[Option<(usize, usize)>]| {
@@ -317,7 +339,7 @@ impl Occurrences {
     }
 }
 
-/// The slots from the first to the last.
+/// The set of the periods of a plan from `first` to `last`, inclusive.
 pub(crate) fn slots_between((first, last): (usize, usize)) -> SlotSet {
     let until = |slot: usize| (1 << slot) - 1;
     until(last + 1) & !until(first)

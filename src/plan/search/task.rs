@@ -1,49 +1,51 @@
 //! Finds the moves for the whole cluster: how far the control plane gets, the cost of each subproblem by itself, the
 //! windows for all subproblems, and then the schedule of each subproblem within them.
 
-use super::budget::Budget;
-use super::lower_bounds::LowerBounds;
-use super::model::{Model, Moves, Scale, Schedule};
-use super::solver::{DeadEnd, Solver};
-use super::windows::{self, WindowChooser};
+use super::budget::SearchBudget;
+use super::lower_bounds::RemainingCostLowerBounds;
+use super::model::{CostBitLayout, Schedule, UpgradeModel, UpgradesPerSlot};
+use super::solver::{BlockingSubproblem, SubproblemSolver};
+use super::windows::{self, MaintenanceWindowChooser};
 use crate::inventory::version::Minor;
-use crate::plan::options::Settings;
-use crate::plan::problem::build::Problem;
-use crate::plan::problem::hops::Hops;
-use crate::plan::problem::violations::SkewRules;
+use crate::plan::options::PlanSettings;
+use crate::plan::problem::build::PlanningProblem;
+use crate::plan::problem::hops::UpgradeTimeline;
+use crate::plan::problem::violations::SkewRuleCache;
 
-/// The input of the planner.
-pub(crate) struct Task<'a> {
-    pub(crate) problem: &'a Problem,
-    pub(crate) hops: &'a Hops,
-    pub(crate) skew: &'a SkewRules<'a>,
-    pub(crate) budget: &'a Budget,
-    pub(crate) settings: Settings,
+/// The input of the search for an upgrade plan: the cluster, its control plane upgrades, the target, the settings and the
+/// limits on computing work.
+pub(crate) struct PlanningTask<'a> {
+    pub(crate) problem: &'a PlanningProblem,
+    pub(crate) hops: &'a UpgradeTimeline,
+    pub(crate) skew: &'a SkewRuleCache<'a>,
+    pub(crate) budget: &'a SearchBudget,
+    pub(crate) settings: PlanSettings,
     pub(crate) target: Minor,
-    /// The lowest minor that anything may be moved to, and the newest that anything runs today.
+    /// The lowest minor that a node may be upgraded to, or a kube-proxy updated to.
     pub(crate) base: Minor,
     pub(crate) newest: Minor,
 }
 
-/// The schedules of all subproblems.
+/// The node upgrades and kube-proxy updates that the planner has chosen for the whole cluster.
 pub(crate) struct Solution {
-    /// The last slot; the hop after it is not made.
+    /// The index of the last planned period between control plane upgrades, which is also the number of those upgrades.
+    /// No control plane upgrade is made after it.
     pub(crate) last: usize,
-    /// The moves of each subproblem.
-    pub(crate) moves: Vec<Moves>,
+    /// The node upgrades and kube-proxy updates for each independent part of the cluster.
+    pub(crate) moves: Vec<UpgradesPerSlot>,
     /// Whether it is proved that no better solution exists.
     pub(crate) is_proved: bool,
-    /// The least number of node rolls in any solution.
+    /// A number of node upgrades that no solution can go below.
     pub(crate) lower_bound: usize,
-    /// The subproblem that prevents the next hop, if the target is not reached.
-    pub(crate) dead_end: Option<DeadEnd>,
+    /// The part of the cluster that prevents the next control plane upgrade, if the target is not reached.
+    pub(crate) dead_end: Option<BlockingSubproblem>,
 }
 
-impl<'a> Task<'a> {
-    pub(crate) fn model(&self, last: usize) -> Model<'a> {
+impl<'a> PlanningTask<'a> {
+    pub(crate) fn model_ending_at(&self, last_slot: usize) -> UpgradeModel<'a> {
         let minors = usize::from(self.target.number() - self.base.number()) + 1;
         let slots = self.hops.slots.len();
-        Model {
+        UpgradeModel {
             problem: self.problem,
             hops: self.hops,
             skew: self.skew,
@@ -52,9 +54,9 @@ impl<'a> Task<'a> {
             target: self.target,
             base: self.base,
             newest: self.newest,
-            last,
-            ends_at_target: last + 1 == slots && self.hops.obstacle.is_none(),
-            scale: Scale::new(
+            last: last_slot,
+            ends_at_target: last_slot + 1 == slots && self.hops.obstacle.is_none(),
+            scale: CostBitLayout::new(
                 self.problem,
                 slots,
                 minors,
@@ -63,14 +65,14 @@ impl<'a> Task<'a> {
         }
     }
 
-    /// The least moves to the target, or to the last minor that can be reached.
+    /// The fewest node upgrades and kube-proxy updates that lead to the target, or to the last minor that can be reached.
     pub(crate) fn solve(&self) -> Solution {
         let mut last = self.hops.slots.len() - 1;
         // The target is tried first. If it fails, a binary search finds the last slot that can be reached.
         let mut reached: Option<Solution> = None;
-        let (mut failed, mut dead_end) = (last + 1, None::<DeadEnd>);
+        let (mut failed, mut dead_end) = (last + 1, None::<BlockingSubproblem>);
         loop {
-            match cheapest_solution(&Solver::new(&self.model(last))) {
+            match cheapest_solution(&SubproblemSolver::new(&self.model_ending_at(last))) {
                 Ok(solution) => reached = Some(solution),
                 Err(subproblem) => (failed, dead_end) = (last, Some(subproblem)),
             }
@@ -83,19 +85,19 @@ impl<'a> Task<'a> {
         }
     }
 
-    /// The numbers of windows and of node rolls in the cheapest schedule to the target; `None` if it is not reached, or
-    /// if they are not proved to be the least.
-    pub(crate) fn count_windows_and_node_rolls(&self) -> Option<(usize, usize)> {
-        let model = self.model(self.hops.slots.len() - 1);
-        let solver = Solver::new(&model);
+    /// The numbers of maintenance windows and of node upgrades in the cheapest schedule to the target; `None` if the
+    /// target is not reached, or if they are not proved to be the least.
+    pub(crate) fn count_windows_and_node_upgrades(&self) -> Option<(usize, usize)> {
+        let model = self.model_ending_at(self.hops.slots.len() - 1);
+        let solver = SubproblemSolver::new(&model);
         let subproblems = solver.cheapest_of_each_subproblem().ok()?;
-        let windows = WindowChooser::new(&solver, &subproblems)
+        let windows = MaintenanceWindowChooser::new(&solver, &subproblems)
             .fewest_windows()?
             .windows
             .count_ones();
         let rolls = subproblems
             .iter()
-            .map(|subproblem| solver.node_rolls(subproblem.counts))
+            .map(|subproblem| solver.node_upgrade_count(subproblem.counts))
             .sum();
         solver
             .is_proved
@@ -104,13 +106,18 @@ impl<'a> Task<'a> {
     }
 }
 
-/// The least schedules within the fewest common windows.
-fn cheapest_solution(solver: &Solver<'_>) -> Result<Solution, DeadEnd> {
+/// The cheapest schedule for every part of the cluster, fitted into the fewest shared maintenance windows; or the part
+/// for which no schedule is found.
+fn cheapest_solution(solver: &SubproblemSolver<'_>) -> Result<Solution, BlockingSubproblem> {
     let subproblems = solver.cheapest_of_each_subproblem()?;
-    let chooser = WindowChooser::new(solver, &subproblems);
+    let chooser = MaintenanceWindowChooser::new(solver, &subproblems);
     let (chosen, targets) = chooser.choose_slots_and_subproblem_costs();
-    let chosen = windows::with_latest_updates(&chooser, chosen, &targets);
-    let bounds = LowerBounds::new(solver.model, chosen.windows, chosen.updates_in());
+    let chosen = windows::postpone_proxy_updates(&chooser, chosen, &targets);
+    let bounds = RemainingCostLowerBounds::new(
+        solver.model,
+        chosen.windows,
+        chosen.slots_allowing_proxy_updates(),
+    );
     let mut schedules: Vec<Schedule> = Vec::with_capacity(subproblems.len());
     for (index, subproblem) in subproblems.iter().enumerate() {
         let target = targets[index];
@@ -122,7 +129,8 @@ fn cheapest_solution(solver: &Solver<'_>) -> Result<Solution, DeadEnd> {
                     .lower_bound_from_tables(&bounds, subproblem.same_as)
                     .after_updates
         });
-        let stored = || solver.stored_schedule(subproblem.same_as, chosen, targets[subproblem.same_as]);
+        let stored =
+            || solver.previously_found_schedule(subproblem.same_as, chosen, targets[subproblem.same_as]);
         schedules.push(match shared {
             Some(schedule) => schedule.clone(),
             None if subproblem.has_moves && !subproblem.is_approximate => solver
@@ -132,7 +140,7 @@ fn cheapest_solution(solver: &Solver<'_>) -> Result<Solution, DeadEnd> {
         });
     }
     let lower_bound = (0..subproblems.len())
-        .map(|subproblem| solver.node_rolls(solver.lower_bound(subproblem).counts))
+        .map(|subproblem| solver.node_upgrade_count(solver.lower_bound(subproblem).counts))
         .sum();
     Ok(Solution {
         last: solver.model.last,

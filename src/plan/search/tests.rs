@@ -1,14 +1,14 @@
 //! Tests of the limits on work: wherever a search is stopped, the plan is legal and claims no more than is known.
 
-use super::budget::{Budget, StepAllowance};
-use super::constraints::{self, Constraint, SlotChoice};
+use super::budget::{SearchBudget, WorkAllowance};
+use super::constraints::{self, SlotChoice, SlotConstraint};
 use crate::inventory::component::Component;
 use crate::inventory::observed::Owner;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUnit};
+use crate::inventory::{Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUpgradeUnit};
 use crate::plan::PlanOptions;
-use crate::plan::problem::groups::{self, NodeClass, NodeGroup};
-use crate::plan::steps::{Cause, Plan};
+use crate::plan::problem::groups::{self, IdenticalNodeClass, NodeGroup};
+use crate::plan::steps::{ObstacleCause, Plan};
 use crate::plan::upgrade::plan_upgrade_within_budget;
 use crate::policy::policy_file;
 
@@ -30,7 +30,7 @@ fn cluster(nodes: &[Versions]) -> Inventory {
             version: version(proxy),
             unread: None,
             image: None,
-            unit: ProxyUnit::Workload(Owner::new("DaemonSet", owner.to_string())),
+            unit: ProxyUpgradeUnit::Workload(Owner::new("DaemonSet", owner.to_string())),
         }],
         ..Node::default()
     };
@@ -51,7 +51,7 @@ fn cluster(nodes: &[Versions]) -> Inventory {
     }
 }
 
-fn plan_with_budget(budget: &Budget, inventory: &Inventory, pair: u16, target: u16) -> Plan {
+fn plan_with_budget(budget: &SearchBudget, inventory: &Inventory, pair: u16, target: u16) -> Plan {
     let text = format!("name: a\nlimits: [{{component: kube-proxy, reference: kubelet, older: {pair}}}]\n");
     let policy = policy_file::from_text("a.yaml", &text).unwrap();
     let made = plan_upgrade_within_budget(
@@ -74,30 +74,34 @@ fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
     ];
     for (nodes, pair, target) in clusters {
         let inventory = cluster(nodes);
-        let least = plan_with_budget(&Budget::default(), &inventory, pair, target);
+        let least = plan_with_budget(&SearchBudget::default(), &inventory, pair, target);
         assert!(least.proved && least.obstacle.is_none());
         let counts = |plan: &Plan| (plan.hops, plan.node_rolls, plan.windows, plan.kube_proxy_updates);
         let mut unproved = 0;
         for steps in (0..60).map(|number| number * number * 4) {
-            let work = || StepAllowance::new(steps);
+            let work = || WorkAllowance::new(steps);
             for budget in [
-                Budget {
+                SearchBudget {
                     least: work(),
-                    ..Budget::default()
+                    ..SearchBudget::default()
                 },
-                Budget {
-                    least: StepAllowance::new(0),
+                SearchBudget {
+                    least: WorkAllowance::new(0),
                     any: work(),
-                    ..Budget::default()
+                    ..SearchBudget::default()
                 },
-                Budget {
+                SearchBudget {
                     tables: work(),
-                    ..Budget::default()
+                    ..SearchBudget::default()
                 },
             ] {
                 let made = plan_with_budget(&budget, &inventory, pair, target);
                 let cause = made.obstacle.as_ref().map(|obstacle| &obstacle.cause);
-                std::assert_matches!(cause, None | Some(Cause::SearchStopped), "{steps}: {cause:?}");
+                std::assert_matches!(
+                    cause,
+                    None | Some(ObstacleCause::SearchStopped),
+                    "{steps}: {cause:?}"
+                );
                 assert!(
                     !made.proved || counts(&made) == counts(&least),
                     "{steps}: {nodes:?}"
@@ -118,9 +122,9 @@ fn a_plan_stops_before_it_has_too_many_updates_but_corrects_today() {
     let inventory = cluster(&[(29, 26, 0)]);
     for (updates, hops) in [(0, 0), (1, 3), (2, 5)] {
         let made = plan_with_budget(
-            &Budget {
+            &SearchBudget {
                 updates,
-                ..Budget::default()
+                ..SearchBudget::default()
             },
             &inventory,
             3,
@@ -133,8 +137,8 @@ fn a_plan_stops_before_it_has_too_many_updates_but_corrects_today() {
     }
 }
 
-fn rolls_in_either_slot(one: usize, other: usize) -> Constraint {
-    Constraint {
+fn rolls_in_either_slot(one: usize, other: usize) -> SlotConstraint {
+    SlotConstraint {
         rolls: 1 << one | 1 << other,
         updates: 0,
     }
@@ -142,12 +146,13 @@ fn rolls_in_either_slot(one: usize, other: usize) -> Constraint {
 
 #[test]
 fn windows_are_not_chosen_among_too_many_conditions_or_sets() {
-    let fewest =
-        |constraints: &[Constraint]| constraints::fewest_slots(constraints, 24, None, &StepAllowance::new(0));
-    let pairs: Vec<Constraint> = (0..17)
+    let fewest = |constraints: &[SlotConstraint]| {
+        constraints::fewest_slots_meeting_constraints(constraints, 24, None, &WorkAllowance::new(0))
+    };
+    let pairs: Vec<SlotConstraint> = (0..17)
         .flat_map(|one| (0..one).map(move |other| rolls_in_either_slot(one, other)))
         .collect();
-    let far: Vec<Constraint> = (0..12)
+    let far: Vec<SlotConstraint> = (0..12)
         .map(|slot| rolls_in_either_slot(slot, slot + 12))
         .collect();
     assert_eq!((fewest(&pairs[..121]), fewest(&far)), (None, None));
@@ -164,7 +169,7 @@ fn windows_are_not_chosen_among_too_many_conditions_or_sets() {
 #[test]
 fn sets_of_windows_are_listed_latest_first_up_to_a_limit() {
     let choices = |at_most| {
-        constraints::window_sets_and_whether_complete(
+        constraints::list_window_sets_and_tell_if_complete(
             &[rolls_in_either_slot(0, 1), rolls_in_either_slot(2, 3)],
             4,
             2,
@@ -174,9 +179,9 @@ fn sets_of_windows_are_listed_latest_first_up_to_a_limit() {
     assert_eq!(choices(9), (vec![0b1010, 0b0110, 0b1001, 0b0101], true));
     assert_eq!(choices(1), (vec![0b1010], false));
     // Ten of forty slots are found only if a set is given up as soon as it has missed a constraint.
-    let first: Vec<Constraint> = (0..10).map(|slot| rolls_in_either_slot(slot, slot)).collect();
+    let first: Vec<SlotConstraint> = (0..10).map(|slot| rolls_in_either_slot(slot, slot)).collect();
     assert_eq!(
-        constraints::window_sets_and_whether_complete(&first, 40, 10, 9),
+        constraints::list_window_sets_and_tell_if_complete(&first, 40, 10, 9),
         (vec![0x3ff], true)
     );
 }
@@ -187,7 +192,7 @@ fn a_subproblem_may_need_either_another_window_or_another_slot_for_updates() {
         windows: 0b001,
         update_only: 0b010,
     };
-    let constraint = constraints::learn_constraint(chosen, 3, |rolls, updates| {
+    let constraint = constraints::constraint_ruling_out(chosen, 3, |rolls, updates| {
         rolls & 0b010 == 0 && updates & 0b100 == 0
     });
     assert_eq!((constraint.rolls, constraint.updates), (0b110, 0b100));
@@ -199,10 +204,10 @@ fn every_two_constraints_over_three_slots_get_the_best_of_all_choices() {
     let constraints = || {
         sets()
             .skip(1)
-            .map(|(rolls, updates)| Constraint { rolls, updates })
+            .map(|(rolls, updates)| SlotConstraint { rolls, updates })
     };
     let choices = || sets().map(|(windows, update_only)| SlotChoice { windows, update_only });
-    let meets = |it: SlotChoice, constraint: Constraint| {
+    let meets = |it: SlotChoice, constraint: SlotConstraint| {
         it.windows & constraint.rolls != 0 || (it.windows | it.update_only) & constraint.updates != 0
     };
     let implies = |one, other| choices().all(|it| !meets(it, one) || meets(it, other));
@@ -217,7 +222,12 @@ fn every_two_constraints_over_three_slots_get_the_best_of_all_choices() {
                 .filter(|&it| meets(it, one) && meets(it, other))
                 .min_by_key(order);
             assert_eq!(
-                constraints::fewest_slots(&[one, other], 3, fixed, &StepAllowance::new(0)),
+                constraints::fewest_slots_meeting_constraints(
+                    &[one, other],
+                    3,
+                    fixed,
+                    &WorkAllowance::new(0)
+                ),
                 best,
                 "{one:?} {other:?}"
             );
@@ -234,9 +244,9 @@ fn every_two_constraints_over_three_slots_get_the_best_of_all_choices() {
 #[test]
 fn a_plan_is_not_proved_if_some_sets_of_windows_were_not_tried() {
     let inventory = cluster(&[(28, 29, 0), (28, 28, 1), (29, 27, 1)]);
-    let budget = Budget {
+    let budget = SearchBudget {
         window_sets: 1,
-        ..Budget::default()
+        ..SearchBudget::default()
     };
     assert!(!plan_with_budget(&budget, &inventory, 1, 36).proved);
 }
@@ -244,11 +254,11 @@ fn a_plan_is_not_proved_if_some_sets_of_windows_were_not_tried() {
 #[test]
 fn equal_subproblems_get_the_same_plan_wherever_the_tables_end() {
     let inventory = cluster(&[(27, 27, 0), (27, 27, 1), (27, 27, 2)]);
-    let least = plan_with_budget(&Budget::default(), &inventory, 3, 31);
+    let least = plan_with_budget(&SearchBudget::default(), &inventory, 3, 31);
     for steps in 0..200 {
-        let budget = Budget {
-            tables: StepAllowance::new(steps),
-            ..Budget::default()
+        let budget = SearchBudget {
+            tables: WorkAllowance::new(steps),
+            ..SearchBudget::default()
         };
         assert_eq!(plan_with_budget(&budget, &inventory, 3, 31), least, "{steps}");
     }
@@ -258,7 +268,7 @@ fn equal_subproblems_get_the_same_plan_wherever_the_tables_end() {
 fn one_more_equal_node_needs_no_table_of_its_own() {
     let nodes = [(27, 27, 0), (28, 28, 0), (27, 27, 1), (28, 28, 1), (28, 28, 1)];
     let [four, five] = [4, 5].map(|number| {
-        let budget = Budget::default();
+        let budget = SearchBudget::default();
         plan_with_budget(&budget, &cluster(&nodes[..number]), 3, 31);
         budget.tables.steps_left()
     });
@@ -267,13 +277,13 @@ fn one_more_equal_node_needs_no_table_of_its_own() {
 
 #[test]
 fn a_third_kube_proxy_of_a_node_counts_as_more_work() {
-    let profile = groups::Profile {
+    let profile = groups::NodeProfile {
         statics: vec![Minor::new(29), Minor::new(30)],
         pods: vec![(0, Minor::new(30))],
-        ..groups::Profile::empty()
+        ..groups::NodeProfile::empty()
     };
     assert_eq!(
-        NodeGroup::new(NodeClass::new(profile, 1)).relative_cost_of_skew_check(),
+        NodeGroup::with_single_class(IdenticalNodeClass::new(profile, 1)).work_units_per_skew_check(),
         2
     );
 }
@@ -281,7 +291,7 @@ fn a_third_kube_proxy_of_a_node_counts_as_more_work() {
 #[test]
 fn the_example_of_the_first_page_is_planned_as_it_says() {
     let inventory = cluster(&[(27, 30, 0), (27, 30, 0), (29, 30, 0), (29, 30, 0), (29, 30, 0)]);
-    let plan = plan_with_budget(&Budget::default(), &inventory, 3, 33);
+    let plan = plan_with_budget(&SearchBudget::default(), &inventory, 3, 33);
     let steps = plan
         .steps
         .iter()

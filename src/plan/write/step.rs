@@ -6,36 +6,38 @@ use foldhash::HashMap;
 use crate::inventory::component::Component;
 use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
-use crate::inventory::{BindingKind, Inventory, Node, ProxyUnit};
-use crate::lists::{grouped, sort_distinct};
-use crate::plan::options::{PlanOptions, RolloutNames};
-use crate::plan::problem::groups::{DaemonSet, NodeClass};
-use crate::plan::problem::hops::rule_for_behind_today;
+use crate::inventory::{BindingKind, Inventory, Node, ProxyUpgradeUnit};
+use crate::lists::{group_by_key_in_first_seen_order, sort_distinct};
+use crate::plan::options::{PlanOptions, RolloutNodeNames};
+use crate::plan::problem::groups::{DaemonSet, IdenticalNodeClass};
+use crate::plan::problem::hops::rule_for_too_old_today;
 use crate::plan::problem::violations::ManagerSkew;
 use crate::plan::steps::{Reason, Remaining, Step, StepKind, StepNote, StepPool};
-use crate::platforms::{Loss, Spec};
+use crate::platforms::{LostWhenLagging, PlatformSpec};
 use crate::policy::rules::{self, Rule};
-use crate::policy::runtimes::{ENDS, support_ends_before};
+use crate::policy::runtimes::{ENDS, runtime_support_ends_up_to};
 
-/// A variant of `StepNote` that takes the names of nodes.
-type Note = fn(Vec<String>) -> StepNote;
+/// The constructor of a `StepNote` variant whose only field is a list of node names, such as `StepNote::Cordoned`.
+type NoteConstructor = fn(Vec<String>) -> StepNote;
 
 /// Writes steps about the nodes of an inventory. A node is identified by its index.
 pub(crate) struct StepWriter<'a> {
     inventory: &'a Inventory,
-    rollout: RolloutNames<'a>,
-    /// The number of judged nodes in each pool.
+    rollout: RolloutNodeNames<'a>,
+    /// The number of nodes in each pool, without those that the check leaves out.
     pool_sizes: HashMap<Option<&'a str>, usize>,
 }
 
-/// The nodes of a roll, and what they run before it.
+/// The nodes that one step upgrades or rolls back, and what they run before it.
 #[derive(Default)]
-pub(crate) struct Roll {
+pub(crate) struct NodesChangedByStep {
     pub(crate) nodes: Vec<usize>,
-    /// The minor of the kubelet that moves furthest, and in `kube_proxy` that of the static kube-proxy that does.
+    /// The minor, before the step, of the kubelet that is furthest from the step's target; `None` if no kubelet changes.
+    /// `kube_proxy` is the same for the static kube-proxies.
     pub(crate) kubelet: Option<Minor>,
     pub(crate) kube_proxy: Option<Minor>,
-    /// Nodes whose kubelet already runs the new minor.
+    /// The indexes of the nodes on which only the static kube-proxy changes, because their kubelet already runs the new
+    /// minor.
     pub(crate) kube_proxy_only: Vec<usize>,
     /// Nodes whose kubelet moves by more than one minor.
     pub(crate) skipping: Vec<usize>,
@@ -49,23 +51,37 @@ impl<'a> StepWriter<'a> {
         }
         Self {
             inventory,
-            rollout: options.rollout_names(),
+            rollout: options.rollout_node_names(),
             pool_sizes,
         }
     }
 
-    /// The step that rolls nodes, with their static kube-proxies.
-    pub(crate) fn roll_step(&self, roll: &Roll, to: Minor, reason: Reason) -> Step {
-        let from = roll.kubelet.or(roll.kube_proxy).unwrap_or(to);
+    /// The step that takes nodes to the minor `to`, with their static kube-proxies.
+    pub(crate) fn node_upgrade_or_rollback_step(
+        &self,
+        changed_nodes: &NodesChangedByStep,
+        to: Minor,
+        reason: Reason,
+    ) -> Step {
+        let from = changed_nodes.kubelet.or(changed_nodes.kube_proxy).unwrap_or(to);
         Step {
-            notes: self.notes_on_roll(roll, to),
-            ..self.with_moved_nodes(&roll.nodes, Step::new(StepKind::Kubelets, from, to, reason))
+            notes: self.notes_for_node_upgrade(changed_nodes, to),
+            ..self.step_with_upgraded_nodes(
+                &changed_nodes.nodes,
+                Step::new(StepKind::Kubelets, from, to, reason),
+            )
         }
     }
 
     /// The step that updates a kube-proxy workload.
-    pub(crate) fn update_step(&self, daemon_set: &DaemonSet, from: Minor, to: Minor, reason: Reason) -> Step {
-        let on = self.in_rollout_order(&daemon_set.nodes);
+    pub(crate) fn proxy_update_step(
+        &self,
+        daemon_set: &DaemonSet,
+        from: Minor,
+        to: Minor,
+        reason: Reason,
+    ) -> Step {
+        let on = self.sorted_in_upgrade_order(&daemon_set.nodes);
         let mut nodes = self.node_names(&on);
         nodes.extend(sorted_distinct(daemon_set.unlisted.clone()));
         let excluded =
@@ -82,24 +98,28 @@ impl<'a> StepWriter<'a> {
     }
 
     /// Adds to a step of the control plane the nodes and the workloads that move with it.
-    pub(crate) fn with_nodes_and_workloads(
+    pub(crate) fn add_nodes_and_proxies_moving_along(
         &self,
-        step: Step,
-        nodes: &[usize],
+        control_plane_step: Step,
+        node_indexes: &[usize],
         daemon_sets: &[&DaemonSet],
     ) -> Step {
-        let notes = self.notes_on_hop(nodes, step.to, !daemon_sets.is_empty());
-        self.with_workloads(
+        let notes = self.notes_for_control_plane_upgrade(
+            node_indexes,
+            control_plane_step.to,
+            !daemon_sets.is_empty(),
+        );
+        self.add_proxy_workloads_to_step(
             Step {
                 notes,
-                ..self.with_moved_nodes(nodes, step)
+                ..self.step_with_upgraded_nodes(node_indexes, control_plane_step)
             },
             daemon_sets,
         )
     }
 
-    /// Adds to a step the workloads that the platform updates in it.
-    pub(crate) fn with_workloads(&self, step: Step, daemon_sets: &[&DaemonSet]) -> Step {
+    /// Adds to `step` the kube-proxy workloads that the platform updates in it.
+    pub(crate) fn add_proxy_workloads_to_step(&self, step: Step, daemon_sets: &[&DaemonSet]) -> Step {
         let mut kube_proxy_of = step.kube_proxy_of.to_vec();
         for daemon_set in daemon_sets {
             kube_proxy_of.extend(self.node_names(&daemon_set.nodes));
@@ -115,10 +135,11 @@ impl<'a> StepWriter<'a> {
         }
     }
 
-    /// Each node and stray pod of a class, with a rule that it still breaks at the end.
+    /// One entry for each node of `class`, saying that it still breaks `rule` at the end of the plan. A kube-proxy whose
+    /// node is unknown is named by its pod.
     pub(crate) fn remaining_violations(
         &self,
-        class: &NodeClass,
+        class: &IdenticalNodeClass,
         rule: &'static Rule,
     ) -> impl Iterator<Item = Remaining> {
         let names = self
@@ -133,10 +154,15 @@ impl<'a> StepWriter<'a> {
         self.sorted_names_where(nodes, |_| true)
     }
 
-    /// Adds the nodes whose kubelet moves in a step.
-    fn with_moved_nodes(&self, nodes: &[usize], step: Step) -> Step {
-        let has_static = |node: &Node| node.proxies.iter().any(|proxy| proxy.unit == ProxyUnit::Static);
-        let nodes = self.in_rollout_order(nodes);
+    /// `step` with these nodes as the ones whose kubelet it changes, and with their pools and static kube-proxies filled
+    /// in.
+    fn step_with_upgraded_nodes(&self, node_indexes: &[usize], step: Step) -> Step {
+        let has_static = |node: &Node| {
+            node.proxies
+                .iter()
+                .any(|proxy| proxy.unit == ProxyUpgradeUnit::Static)
+        };
+        let nodes = self.sorted_in_upgrade_order(node_indexes);
         Step {
             kube_proxy_of: self.sorted_names_where(&nodes, has_static).into(),
             pools: self.pools_of_nodes(&nodes),
@@ -149,9 +175,10 @@ impl<'a> StepWriter<'a> {
         &self.inventory.nodes[node]
     }
 
-    /// Sorts nodes for a rollout: control-plane nodes first, then pool by pool, then by name.
-    fn in_rollout_order(&self, nodes: &[usize]) -> Vec<usize> {
-        let mut nodes = nodes.to_vec();
+    /// These node indexes in the order in which the nodes are upgraded: control-plane nodes first, then pool by pool,
+    /// then by name.
+    fn sorted_in_upgrade_order(&self, node_indexes: &[usize]) -> Vec<usize> {
+        let mut nodes = node_indexes.to_vec();
         nodes.sort_by_cached_key(|&index| {
             let node = self.node_at(index);
             (
@@ -185,7 +212,9 @@ impl<'a> StepWriter<'a> {
 
     /// The pools of these nodes, in the order of the first node of each.
     fn pools_of_nodes(&self, nodes: &[usize]) -> Vec<StepPool> {
-        let pools = grouped(nodes.iter().map(|&node| (self.node_at(node).pool.as_deref(), ())));
+        let pools = group_by_key_in_first_seen_order(
+            nodes.iter().map(|&node| (self.node_at(node).pool.as_deref(), ())),
+        );
         let pool = |(name, nodes): (Option<&str>, Vec<()>)| StepPool {
             name: name.map(str::to_owned),
             nodes: nodes.len(),
@@ -201,13 +230,16 @@ impl<'a> StepWriter<'a> {
             .is_some_and(|found| found.platform == platform)
     }
 
-    fn notes_on_roll(&self, roll: &Roll, to: Minor) -> Vec<StepNote> {
-        let must_rejoin = Spec::of(self.inventory).habits.lagging_workers == Some(Loss::InPlaceUpgrade);
-        let those = |is_such: &dyn Fn(&Node) -> bool| self.sorted_names_where(&roll.nodes, is_such);
-        let notes: [(Note, Vec<String>); 6] = [
+    fn notes_for_node_upgrade(&self, changed_nodes: &NodesChangedByStep, to: Minor) -> Vec<StepNote> {
+        let must_rejoin = PlatformSpec::that_upgrades_control_plane(self.inventory)
+            .habits
+            .lagging_workers
+            == Some(LostWhenLagging::InPlaceUpgrade);
+        let those = |is_such: &dyn Fn(&Node) -> bool| self.sorted_names_where(&changed_nodes.nodes, is_such);
+        let notes: [(NoteConstructor, Vec<String>); 6] = [
             (
                 StepNote::NotInRollout,
-                those(&|node| self.rollout.exists_and_omits_node(node)),
+                those(&|node| self.rollout.is_given_but_omits_node(node)),
             ),
             (StepNote::Fargate, those(&|node| node.fargate)),
             (StepNote::Cordoned, those(&|node| node.cordoned)),
@@ -215,28 +247,41 @@ impl<'a> StepWriter<'a> {
             // A control-plane node need not join again, because kubeadm has run on it in every hop.
             (
                 StepNote::Rejoin,
-                self.sorted_names_where(&roll.skipping, |node| must_rejoin && !node.has_apiserver),
+                self.sorted_names_where(&changed_nodes.skipping, |node| must_rejoin && !node.has_apiserver),
             ),
             (
                 StepNote::KubeProxyOnly,
-                self.sorted_names_where(&roll.kube_proxy_only, |_| roll.kubelet.is_some()),
+                self.sorted_names_where(&changed_nodes.kube_proxy_only, |_| {
+                    changed_nodes.kubelet.is_some()
+                }),
             ),
         ];
         let notes = notes.into_iter().filter(|(_, nodes)| !nodes.is_empty());
         let notes = notes.map(|(note, nodes)| note(nodes));
         notes
-            .chain(self.notes_on_runtimes(&roll.nodes, roll.kubelet.unwrap_or(to), to))
+            .chain(self.notes_on_unsupported_runtimes(
+                &changed_nodes.nodes,
+                changed_nodes.kubelet.unwrap_or(to),
+                to,
+            ))
             .collect()
     }
 
-    /// The container runtimes that are no longer supported between the minors of a roll, with their nodes.
-    fn notes_on_runtimes(&self, nodes: &[usize], from: Minor, to: Minor) -> impl Iterator<Item = StepNote> {
+    /// A note for each container runtime that loses support when the kubelets go from `old_kubelet` to `new_kubelet`,
+    /// with the nodes that run it.
+    fn notes_on_unsupported_runtimes(
+        &self,
+        nodes: &[usize],
+        old_kubelet: Minor,
+        new_kubelet: Minor,
+    ) -> impl Iterator<Item = StepNote> {
         let ends = ENDS
             .iter()
-            .filter(move |end| end.is_reached_by_kubelet_upgrade(from, to));
+            .filter(move |end| end.takes_effect_in_kubelet_upgrade(old_kubelet, new_kubelet));
         ends.filter_map(move |end| {
             let is_met = |node: &Node| {
-                support_ends_before(node, to).any(|met| (met.kind, met.kubelet) == (end.kind, end.kubelet))
+                runtime_support_ends_up_to(node, new_kubelet)
+                    .any(|met| (met.kind, met.kubelet) == (end.kind, end.kubelet))
             };
             let nodes = self.sorted_names_where(nodes, is_met);
             (!nodes.is_empty()).then_some(StepNote::Runtime {
@@ -248,11 +293,19 @@ impl<'a> StepWriter<'a> {
         })
     }
 
-    /// The notes for a hop that also upgrades nodes.
-    fn notes_on_hop(&self, nodes: &[usize], to: Minor, moves_workload: bool) -> Vec<StepNote> {
-        let is_early = self.is_platform(Platform::Kubeadm) && moves_workload && to < KUBE_PROXY_WITH_LAST;
+    /// The warnings for a control plane upgrade that takes nodes or kube-proxy along: kubeadm may update kube-proxy
+    /// early, and a new kubelet may meet an older kube-apiserver.
+    fn notes_for_control_plane_upgrade(
+        &self,
+        nodes_upgraded_along: &[usize],
+        to: Minor,
+        updates_kube_proxy: bool,
+    ) -> Vec<StepNote> {
+        let is_early = self.is_platform(Platform::Kubeadm) && updates_kube_proxy && to < KUBE_PROXY_WITH_LAST;
         let early = is_early.then_some(StepNote::KubeProxyWithFirstApiserver);
-        let older = self.sorted_names_where(nodes, |node| may_meet_older_apiserver(node, to));
+        let older = self.sorted_names_where(nodes_upgraded_along, |node| {
+            may_kubelet_connect_to_older_apiserver(node, to)
+        });
         let older = (!older.is_empty()).then_some(StepNote::MayMeetOlderApiserver(older));
         early.into_iter().chain(older).collect()
     }
@@ -261,7 +314,7 @@ impl<'a> StepWriter<'a> {
 /// From this minor on, kubeadm updates kube-proxy with the last kube-apiserver.
 const KUBE_PROXY_WITH_LAST: Minor = Minor::new(28);
 
-/// The rules that a manager still breaks at the end.
+/// One entry for each skew rule that the controller manager or scheduler `name` still breaks at the end of the plan.
 pub(crate) fn remaining_manager_violations(
     component: Component,
     name: &str,
@@ -270,7 +323,7 @@ pub(crate) fn remaining_manager_violations(
     let newer = is_newer.then(|| rules::newer::of(component));
     let broken = newer
         .into_iter()
-        .chain(is_behind.then(|| rule_for_behind_today(component)));
+        .chain(is_behind.then(|| rule_for_too_old_today(component)));
     broken.map(|rule| Remaining {
         object: name.to_owned(),
         rule,
@@ -283,8 +336,9 @@ fn sorted_distinct(mut names: Vec<String>) -> Vec<String> {
     names
 }
 
-/// Whether the new kubelet of this node may meet an older apiserver during the hop: a Cluster API machine below 1.33.
-fn may_meet_older_apiserver(node: &Node, to: Minor) -> bool {
+/// Whether the new kubelet of this node may connect to an older kube-apiserver during the control plane upgrade to
+/// `control_plane_target`. That is so for a Cluster API machine below 1.33.
+fn may_kubelet_connect_to_older_apiserver(node: &Node, control_plane_target: Minor) -> bool {
     let kind = node.binding.map(|binding| binding.kind);
-    kind == Some(BindingKind::ClusterApiMachine) && to < Minor::new(33)
+    kind == Some(BindingKind::ClusterApiMachine) && control_plane_target < Minor::new(33)
 }

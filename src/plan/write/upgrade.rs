@@ -1,33 +1,36 @@
 //! Writes the steps of a plan from its moves, with nodes, pools, reasons and notes.
 
-use super::batches::{self, MovesOfStep, Versions, apply_hop, apply_moves_to_versions, versions_today};
+use super::batches::{
+    self, SubproblemVersions, UpgradesOfStep, apply_control_plane_upgrade, apply_step_to_versions,
+    versions_today,
+};
 use super::reason::{self, LaterStep, LaterSteps};
-use super::step::{Roll, StepWriter};
+use super::step::{NodesChangedByStep, StepWriter};
 use super::{order, unfinished};
 use crate::inventory::version::Minor;
-use crate::plan::problem::group_version::GroupVersion;
-use crate::plan::problem::groups::{NodeClass, NodeGroup, PlannedVersion};
-use crate::plan::search::model::{Model, Moves};
+use crate::plan::problem::group_version::NodeGroupVersion;
+use crate::plan::problem::groups::{IdenticalNodeClass, NodeGroup, PlannedVersion};
+use crate::plan::search::model::{UpgradeModel, UpgradesPerSlot};
 use crate::plan::steps::{Plan, Reason, Step, StepKind};
 
-/// The content of a step before it is written.
-enum Action {
+/// A step of the plan before its nodes, reason and notes are filled in.
+enum PendingStep {
     Managers(Step),
-    Moves(MovesOfStep),
+    Moves(UpgradesOfStep),
     Hop,
 }
 
-/// Writes the plan from the schedules of all subproblems.
+/// Turns the node upgrades and kube-proxy updates that the search has chosen into the steps of a plan.
 pub(crate) struct UpgradeWriter<'a> {
-    model: &'a Model<'a>,
+    model: &'a UpgradeModel<'a>,
     writer: &'a StepWriter<'a>,
-    versions: Vec<Versions>,
+    versions: Vec<SubproblemVersions>,
     plan: Plan,
 }
 
 impl<'a> UpgradeWriter<'a> {
     /// A writer that begins with today's versions and no steps.
-    pub(crate) fn new(model: &'a Model<'a>, writer: &'a StepWriter<'a>) -> Self {
+    pub(crate) fn new(model: &'a UpgradeModel<'a>, writer: &'a StepWriter<'a>) -> Self {
         Self {
             model,
             writer,
@@ -36,34 +39,34 @@ impl<'a> UpgradeWriter<'a> {
         }
     }
 
-    /// The versions of each subproblem after the steps that are written so far.
-    pub(crate) fn versions(&self) -> &[Versions] {
+    /// The versions in each independent part of the cluster after the steps that are written so far.
+    pub(crate) fn versions_after_written_steps(&self) -> &[SubproblemVersions] {
         &self.versions
     }
 
-    pub(crate) fn write_steps(&mut self, schedules: &[Moves]) {
-        let actions = self.actions_in_order(schedules);
+    pub(crate) fn write_steps(&mut self, schedules: &[UpgradesPerSlot]) {
+        let actions = self.pending_steps_with_their_slots(schedules);
         let mut window = None;
         let mut now = None;
         for (number, &(slot, ref action)) in (1..).zip(&actions) {
             if now.replace(slot) != Some(slot) {
                 let has_rolls = actions.iter().any(|(other, action)| {
-                    *other == slot && matches!(action, Action::Moves(MovesOfStep::Rolled { .. }))
+                    *other == slot && matches!(action, PendingStep::Moves(UpgradesOfStep::Rolled { .. }))
                 });
                 self.plan.windows += usize::from(has_rolls);
                 window = has_rolls.then_some(self.plan.windows);
             }
             let step = match action {
-                Action::Managers(step) => step.clone(),
-                Action::Moves(MovesOfStep::Rolled { to, groups }) => {
-                    self.write_roll(slot, *to, groups, &actions[number..], number)
+                PendingStep::Managers(step) => step.clone(),
+                PendingStep::Moves(UpgradesOfStep::Rolled { to, groups }) => {
+                    self.write_node_upgrade_step(slot, *to, groups, &actions[number..], number)
                 }
-                Action::Moves(MovesOfStep::Updated { to, daemon_set }) => {
-                    self.write_update(slot, *to, *daemon_set, &actions[number..], number)
+                PendingStep::Moves(UpgradesOfStep::Updated { to, daemon_set }) => {
+                    self.write_proxy_update_step(slot, *to, *daemon_set, &actions[number..], number)
                 }
-                Action::Hop => self.write_hop(slot),
+                PendingStep::Hop => self.write_control_plane_upgrade_step(slot),
             };
-            let window = window.filter(|_| matches!(action, Action::Moves(_)));
+            let window = window.filter(|_| matches!(action, PendingStep::Moves(_)));
             self.plan.steps.push(Step {
                 number,
                 window,
@@ -71,7 +74,7 @@ impl<'a> UpgradeWriter<'a> {
             });
             if actions
                 .get(number)
-                .is_none_or(|(_, next)| matches!(next, Action::Hop))
+                .is_none_or(|(_, next)| matches!(next, PendingStep::Hop))
             {
                 let mut steps = self.plan.steps.iter_mut().rev();
                 if let Some(hop) = steps.find(|step| step.kind == StepKind::Hop) {
@@ -86,86 +89,97 @@ impl<'a> UpgradeWriter<'a> {
         }
     }
 
-    /// Everything that is done, in order, with its slot.
-    fn actions_in_order(&self, schedules: &[Moves]) -> Vec<(usize, Action)> {
+    /// All steps of the plan in their order, not yet filled in, each with the number of control plane upgrades that come
+    /// before it.
+    fn pending_steps_with_their_slots(&self, schedules: &[UpgradesPerSlot]) -> Vec<(usize, PendingStep)> {
         let mut versions = versions_today(self.model);
         let mut actions = Vec::new();
         for slot in 0..=self.model.last {
-            let hop = self.model.hop(slot);
+            let hop = self.model.control_plane_upgrade_after(slot);
             // The step that upgrades a manager for a hop is left out if that hop is not made.
             let managers = self.model.hops.slots[slot].managers.iter();
             let managers =
                 managers.filter(|step| hop.is_some() || !matches!(step.reason, Reason::BeforeHop { .. }));
-            actions.extend(managers.map(|step| (slot, Action::Managers(step.clone()))));
+            actions.extend(managers.map(|step| (slot, PendingStep::Managers(step.clone()))));
             let moves: Vec<_> = schedules.iter().map(|schedule| &schedule[slot][..]).collect();
-            let mut steps = batches::batches_of_slot(self.model, slot, &moves, &versions);
+            let mut steps = batches::batch_upgrades_into_steps(self.model, slot, &moves, &versions);
             for at in 0..steps.len() {
-                order::move_overdue_updates_first(self.model, &versions, &mut steps[at..]);
-                apply_moves_to_versions(&mut versions, &steps[at]);
+                order::move_overdue_proxy_updates_first(self.model, &versions, &mut steps[at..]);
+                apply_step_to_versions(&mut versions, &steps[at]);
             }
-            actions.extend(steps.into_iter().map(|batch| (slot, Action::Moves(batch))));
-            apply_hop(self.model, &mut versions, slot);
-            actions.extend(hop.map(|_| (slot, Action::Hop)));
+            actions.extend(steps.into_iter().map(|batch| (slot, PendingStep::Moves(batch))));
+            apply_control_plane_upgrade(self.model, &mut versions, slot);
+            actions.extend(hop.map(|_| (slot, PendingStep::Hop)));
         }
         actions
     }
 
-    fn group(&self, (subproblem, group): (usize, usize)) -> &'a NodeGroup {
+    fn node_group_at(&self, (subproblem, group): (usize, usize)) -> &'a NodeGroup {
         &self.model.problem.subproblems[subproblem].groups[group]
     }
 
-    fn write_roll(
+    fn write_node_upgrade_step(
         &mut self,
         slot: usize,
-        to: Minor,
-        groups: &[(usize, usize)],
-        later_actions: &[(usize, Action)],
+        target_minor: Minor,
+        subproblem_and_group_indexes: &[(usize, usize)],
+        later_steps_with_slots: &[(usize, PendingStep)],
         step_number: usize,
     ) -> Step {
-        let reasons = groups.iter().filter_map(|&(subproblem, group)| {
-            self.reason_to_roll(slot, to, (subproblem, group), later_actions, step_number)
-        });
-        let reason = reason::most_important(reasons);
-        let mut rolled = Roll::default();
-        for &(subproblem, group) in groups {
+        let reasons = subproblem_and_group_indexes
+            .iter()
+            .filter_map(|&(subproblem, group)| {
+                self.reason_to_upgrade_node_group(
+                    slot,
+                    target_minor,
+                    (subproblem, group),
+                    later_steps_with_slots,
+                    step_number,
+                )
+            });
+        let reason = reason::most_important_reason(reasons);
+        let mut rolled = NodesChangedByStep::default();
+        for &(subproblem, group) in subproblem_and_group_indexes {
             let version = self.versions[subproblem].groups[group];
-            let moved = self.group((subproblem, group)).classes.iter();
-            for class in moved.filter(|class| Model::is_moved_by_roll(class, version, to)) {
-                add_class_to_roll(
+            let moved = self.node_group_at((subproblem, group)).classes.iter();
+            for class in
+                moved.filter(|class| UpgradeModel::is_class_changed_by_upgrade(class, version, target_minor))
+            {
+                add_node_class_to_upgrade_step(
                     &mut rolled,
                     class,
-                    (version, to),
+                    (version, target_minor),
                     &self.versions[subproblem].daemon_sets,
                 );
             }
-            self.versions[subproblem].groups[group] = version.rolled_to(to);
+            self.versions[subproblem].groups[group] = version.upgraded_to(target_minor);
         }
         self.plan.node_rolls += rolled.nodes.len();
         self.writer
-            .roll_step(&rolled, to, reason.unwrap_or(Reason::Rollout))
+            .node_upgrade_or_rollback_step(&rolled, target_minor, reason.unwrap_or(Reason::Rollout))
     }
 
-    fn reason_to_roll(
+    fn reason_to_upgrade_node_group(
         &self,
         slot: usize,
-        to: Minor,
+        target_minor: Minor,
         (subproblem, group): (usize, usize),
-        ahead: &[(usize, Action)],
-        number: usize,
+        later_steps_with_slots: &[(usize, PendingStep)],
+        step_number: usize,
     ) -> Option<Reason> {
-        let own = self.group((subproblem, group));
+        let own = self.node_group_at((subproblem, group));
         let mut others = Vec::new();
         let mut again = None;
-        for (number, (slot, action)) in (number + 1..).zip(ahead) {
+        for (number, (slot, action)) in (step_number + 1..).zip(later_steps_with_slots) {
             let slot = *slot;
             match action {
-                Action::Moves(MovesOfStep::Rolled { groups, .. })
+                PendingStep::Moves(UpgradesOfStep::Rolled { groups, .. })
                     if groups.contains(&(subproblem, group)) =>
                 {
                     again = Some(number);
                     break;
                 }
-                Action::Moves(MovesOfStep::Updated { to, daemon_set })
+                PendingStep::Moves(UpgradesOfStep::Updated { to, daemon_set })
                     if daemon_set.0 == subproblem && own.daemon_sets.contains(&daemon_set.1) =>
                 {
                     others.push(LaterStep {
@@ -185,53 +199,61 @@ impl<'a> UpgradeWriter<'a> {
             again,
         };
         let version = self.versions[subproblem].groups[group];
-        reason::reason_for_roll(
+        reason::reason_for_node_upgrade(
             self.model,
             (&self.model.problem.subproblems[subproblem], own),
-            (version, to),
+            (version, target_minor),
             &ahead,
         )
     }
 
-    fn write_update(
+    fn write_proxy_update_step(
         &mut self,
         slot: usize,
-        to: Minor,
+        target_minor: Minor,
         (subproblem, daemon_set): (usize, usize),
-        later_actions: &[(usize, Action)],
+        later_steps_with_slots: &[(usize, PendingStep)],
         step_number: usize,
     ) -> Step {
         let own = &self.model.problem.subproblems[subproblem].daemon_sets[daemon_set];
         let version = self.versions[subproblem].daemon_sets[daemon_set];
-        let reason = self.reason_to_update(slot, to, (subproblem, daemon_set), later_actions, step_number);
-        let from = own.minor_range_at(version).map_or(to, |(low, _)| low);
-        self.versions[subproblem].daemon_sets[daemon_set] = Some(to);
+        let reason = self.reason_to_update_daemon_set(
+            slot,
+            target_minor,
+            (subproblem, daemon_set),
+            later_steps_with_slots,
+            step_number,
+        );
+        let from = own
+            .pod_minor_range_at(version)
+            .map_or(target_minor, |(low, _)| low);
+        self.versions[subproblem].daemon_sets[daemon_set] = Some(target_minor);
         self.plan.kube_proxy_updates += 1;
         self.writer
-            .update_step(own, from, to, reason.unwrap_or(Reason::Rollout))
+            .proxy_update_step(own, from, target_minor, reason.unwrap_or(Reason::Rollout))
     }
 
-    fn reason_to_update(
+    fn reason_to_update_daemon_set(
         &self,
         slot: usize,
-        to: Minor,
+        target_minor: Minor,
         (subproblem, daemon_set): (usize, usize),
-        ahead: &[(usize, Action)],
-        number: usize,
+        later_steps_with_slots: &[(usize, PendingStep)],
+        step_number: usize,
     ) -> Option<Reason> {
         let of = &self.model.problem.subproblems[subproblem];
         let mut others = Vec::new();
         let mut again = None;
-        for (number, (slot, action)) in (number + 1..).zip(ahead) {
+        for (number, (slot, action)) in (step_number + 1..).zip(later_steps_with_slots) {
             let slot = *slot;
             match action {
-                Action::Moves(MovesOfStep::Updated {
+                PendingStep::Moves(UpgradesOfStep::Updated {
                     daemon_set: other, ..
                 }) if *other == (subproblem, daemon_set) => {
                     again = Some(number);
                     break;
                 }
-                Action::Moves(MovesOfStep::Rolled { to, groups }) => {
+                PendingStep::Moves(UpgradesOfStep::Rolled { to, groups }) => {
                     let is_on = |&(other, group): &(usize, usize)| {
                         other == subproblem && of.groups[group].daemon_sets.contains(&daemon_set)
                     };
@@ -244,22 +266,22 @@ impl<'a> UpgradeWriter<'a> {
                 _ => {}
             }
         }
-        let Versions { groups, daemon_sets } = &self.versions[subproblem];
+        let SubproblemVersions { groups, daemon_sets } = &self.versions[subproblem];
         let on = of
             .groups
             .iter()
             .zip(groups)
             .filter(|(group, _)| group.daemon_sets.contains(&daemon_set));
-        let on: Vec<(&NodeGroup, GroupVersion)> = on.map(|(group, version)| (group, *version)).collect();
+        let on: Vec<(&NodeGroup, NodeGroupVersion)> = on.map(|(group, version)| (group, *version)).collect();
         let mut after = daemon_sets.clone();
-        after[daemon_set] = Some(to);
+        after[daemon_set] = Some(target_minor);
         let ahead = LaterSteps {
             slot,
             daemon_sets,
             others,
             again,
         };
-        reason::reason_for_update(
+        reason::reason_for_proxy_update(
             self.model,
             &of.daemon_sets[daemon_set],
             &on,
@@ -268,14 +290,14 @@ impl<'a> UpgradeWriter<'a> {
         )
     }
 
-    fn write_hop(&mut self, slot: usize) -> Step {
-        let hop = self.model.hop(slot).expect("it is made");
+    fn write_control_plane_upgrade_step(&mut self, slot: usize) -> Step {
+        let hop = self.model.control_plane_upgrade_after(slot).expect("it is made");
         let before = self
             .versions
             .iter()
             .map(|versions| versions.groups.clone())
             .collect::<Vec<_>>();
-        apply_hop(self.model, &mut self.versions, slot);
+        apply_control_plane_upgrade(self.model, &mut self.versions, slot);
         let mut nodes = Vec::new();
         for ((subproblem, before), after) in self
             .model
@@ -287,8 +309,8 @@ impl<'a> UpgradeWriter<'a> {
         {
             for ((group, before), after) in subproblem.groups.iter().zip(before).zip(&after.groups) {
                 let moved = group.classes.iter().filter(|class| {
-                    before.minor_of_class(class) != after.minor_of_class(class)
-                        && Model::is_moved_by_roll(class, *before, hop.to)
+                    before.minor_reached_by_node_class(class) != after.minor_reached_by_node_class(class)
+                        && UpgradeModel::is_class_changed_by_upgrade(class, *before, hop.to)
                 });
                 nodes.extend(moved.flat_map(|class| &class.nodes));
             }
@@ -305,46 +327,51 @@ impl<'a> UpgradeWriter<'a> {
             .collect();
         self.plan.hops += usize::from(is_hop);
         let target = self.model.target;
-        let reason = if hop.raises_newest() {
+        let reason = if hop.raises_newest_apiserver() {
             Reason::Target { target }
         } else {
             Reason::FinishHop
         };
-        self.writer.with_nodes_and_workloads(
+        self.writer.add_nodes_and_proxies_moving_along(
             Step::new(hop.kind, hop.from, hop.to, reason),
             &nodes,
             &daemon_sets,
         )
     }
 
-    /// The plan, with what is unfinished at the end.
-    pub(crate) fn into_plan(mut self, is_stopped: bool) -> Plan {
-        unfinished::add_unfinished(
+    /// Finishes the plan: adds the nodes that stay below the target, and what stays out of policy.
+    pub(crate) fn into_plan(mut self, has_obstacle: bool) -> Plan {
+        unfinished::record_what_plan_leaves_undone(
             &mut self.plan,
             self.model,
             self.writer,
             &self.versions,
-            is_stopped,
+            has_obstacle,
         );
         self.plan
     }
 }
 
-/// Adds the nodes of a class that is rolled from `version` to `to`.
-fn add_class_to_roll(
-    roll: &mut Roll,
-    class: &NodeClass,
-    (version, to): (GroupVersion, Minor),
-    daemon_sets: &[PlannedVersion],
+/// Adds the nodes of `class` to `changed_nodes`, the nodes that one step upgrades to `target_minor`, and records the
+/// oldest minors that they start from.
+fn add_node_class_to_upgrade_step(
+    changed_nodes: &mut NodesChangedByStep,
+    class: &IdenticalNodeClass,
+    (current_version, target_minor): (NodeGroupVersion, Minor),
+    daemon_set_versions: &[PlannedVersion],
 ) {
-    let statics = Model::proxy_minors(class, version, daemon_sets).take(class.profile.statics.len());
-    let kubelet = Model::kubelet_minor(class, version).filter(|&kubelet| kubelet < to);
-    roll.nodes.extend_from_slice(&class.nodes);
-    roll.kube_proxy = statics.chain(roll.kube_proxy).min();
-    roll.kubelet = kubelet.into_iter().chain(roll.kubelet).min();
+    let statics = UpgradeModel::proxy_minors(class, current_version, daemon_set_versions)
+        .take(class.profile.statics.len());
+    let kubelet =
+        UpgradeModel::kubelet_minor(class, current_version).filter(|&kubelet| kubelet < target_minor);
+    changed_nodes.nodes.extend_from_slice(&class.nodes);
+    changed_nodes.kube_proxy = statics.chain(changed_nodes.kube_proxy).min();
+    changed_nodes.kubelet = kubelet.into_iter().chain(changed_nodes.kubelet).min();
     match kubelet {
-        None => roll.kube_proxy_only.extend_from_slice(&class.nodes),
-        Some(kubelet) if to > kubelet.next() => roll.skipping.extend_from_slice(&class.nodes),
+        None => changed_nodes.kube_proxy_only.extend_from_slice(&class.nodes),
+        Some(kubelet) if target_minor > kubelet.next() => {
+            changed_nodes.skipping.extend_from_slice(&class.nodes);
+        }
         Some(_) => {}
     }
 }

@@ -10,7 +10,8 @@ use crate::inventory::{Instance, Inventory};
 /// <https://github.com/kubernetes/enhancements/tree/master/keps/sig-architecture/4330-compatibility-versions>
 const REPORTED_FROM: Minor = Minor::new(33);
 
-/// The gap for kube-apiservers without a minCompatibility. It is required if their minor should report one.
+/// Records as missing data the kube-apiservers that report no minCompatibility. That makes the verdict unknown only if
+/// their minor is new enough to report one.
 pub(super) fn gaps_for_unreported_min_compatibility(inventory: &Inventory) -> Vec<Gap> {
     let silent = inventory.instances.iter().filter(|instance| {
         instance.judged

@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::rule::{Context, Rule};
-use crate::inventory::ProxyUnit;
+use super::rule::{Rule, RuleContext};
+use crate::inventory::ProxyUpgradeUnit;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
@@ -13,24 +13,24 @@ use crate::policy::evidence::{Behind, Evidence, Group, Limit, MustGoFirst, Newer
 use crate::policy::limits::{self, UPSTREAM};
 use crate::policy::verdict::Severity;
 
-/// A running component that a rule judges.
+/// One running instance of a component, with the version that a rule checks.
 #[derive(Clone, Copy)]
 pub(super) struct RunningComponent<'a> {
     pub(super) component: Component,
     pub(super) node: Option<&'a str>,
     /// The name of the instance or pod; `None` for the kubelet or a kube-proxy of a node.
     pub(super) instance: Option<&'a str>,
-    /// The version of the binary; `None` for an instance whose image is unread and whose emulation flag gives the minor.
+    /// The version of the binary; `None` if the image shows no version, and only `--emulated-version` gives the minor.
     pub(super) version: Option<&'a Version>,
-    /// The effective minor.
+    /// The minor that the rule checks: the emulated one if set, and the new one after a simulated control plane upgrade.
     pub(super) minor: Minor,
     pub(super) fargate: bool,
-    /// Whether the component is upgraded together with its kube-apiserver in the hop.
+    /// Whether the component is upgraded together with the kube-apiserver on its node, in a control plane upgrade.
     pub(super) is_bound: bool,
 }
 
 impl RunningComponent<'_> {
-    pub(super) fn subject(&self) -> Subject {
+    pub(super) fn as_finding_subject(&self) -> Subject {
         match (self.instance, self.node) {
             (None, Some(node)) => Subject::Node(node.to_owned()),
             (instance, node) => Subject::Instance {
@@ -41,31 +41,32 @@ impl RunningComponent<'_> {
     }
 }
 
-/// The judged kubelets with a known version.
-fn judged_kubelets<'a>(context: &Context<'a>) -> impl Iterator<Item = RunningComponent<'a>> {
-    context.judged_nodes().filter_map(|node| {
+/// The kubelets with a known version, except those of virtual and excluded nodes.
+fn kubelets_to_check<'a>(context: &RuleContext<'a>) -> impl Iterator<Item = RunningComponent<'a>> {
+    context.nodes_to_check().filter_map(|node| {
         let version = node.kubelet.version.as_ref()?;
         Some(RunningComponent {
             node: Some(&node.name),
             instance: None,
             version: Some(version),
             component: Component::Kubelet,
-            minor: context.minor_to_judge(version.minor(), node.is_bound()),
+            minor: context.minor_after_simulated_control_plane_change(version.minor(), node.is_bound()),
             fargate: node.fargate,
             is_bound: node.is_bound(),
         })
     })
 }
 
-/// The judged kube-proxies with a known version, including those on unlisted nodes. `includes_starting` adds those that are starting.
-fn judged_kube_proxies<'a>(
-    context: &Context<'a>,
-    includes_starting: bool,
+/// The kube-proxies with a known version, except those on virtual and excluded nodes. Pods whose Node was not read are
+/// included. `includes_starting_pods` adds pods that are still starting.
+fn kube_proxies_to_check<'a>(
+    context: &RuleContext<'a>,
+    includes_starting_pods: bool,
 ) -> impl Iterator<Item = RunningComponent<'a>> {
-    let listed = context.judged_nodes().flat_map(|node| {
+    let listed = context.nodes_to_check().flat_map(|node| {
         let of_node = node.proxies.iter();
         of_node.map(|proxy| {
-            let is_bound = node.is_bound() && proxy.unit == ProxyUnit::Static;
+            let is_bound = node.is_bound() && proxy.unit == ProxyUpgradeUnit::Static;
             (Some(node.name.as_str()), proxy, is_bound)
         })
     });
@@ -73,7 +74,7 @@ fn judged_kube_proxies<'a>(
     listed
         .chain(stray.map(|proxy| (proxy.node.as_deref(), proxy, false)))
         .filter_map(move |(node, proxy, is_bound)| {
-            let version = if includes_starting {
+            let version = if includes_starting_pods {
                 proxy.running_or_starting_version()
             } else {
                 proxy.version.as_ref()
@@ -83,16 +84,16 @@ fn judged_kube_proxies<'a>(
                 instance: node.is_none().then_some(proxy.pod.as_str()),
                 component: Component::KubeProxy,
                 version: Some(version),
-                minor: context.minor_to_judge(version.minor(), is_bound),
+                minor: context.minor_after_simulated_control_plane_change(version.minor(), is_bound),
                 fargate: false,
                 is_bound,
             })
         })
 }
 
-/// The judged instances of a control-plane component.
-pub(super) fn judged_instances<'a>(
-    context: &Context<'a>,
+/// The instances of a control plane component whose Kubernetes minor is known.
+pub(super) fn control_plane_instances_to_check<'a>(
+    context: &RuleContext<'a>,
     component: Component,
 ) -> impl Iterator<Item = RunningComponent<'a>> + use<'a> {
     context.instances.iter().filter_map(move |instance| {
@@ -111,29 +112,31 @@ pub(super) fn judged_instances<'a>(
     })
 }
 
-/// The judged instances of a component.
-fn judged_components<'a>(context: &Context<'a>, component: Component) -> Vec<RunningComponent<'a>> {
+/// The instances of any component that the rules check: those with a known minor, except kubelets and kube-proxies of
+/// virtual and excluded nodes.
+fn instances_to_check<'a>(context: &RuleContext<'a>, component: Component) -> Vec<RunningComponent<'a>> {
     match component {
-        Component::Kubelet => judged_kubelets(context).collect(),
-        Component::KubeProxy => judged_kube_proxies(context, false).collect(),
-        _ => judged_instances(context, component).collect(),
+        Component::Kubelet => kubelets_to_check(context).collect(),
+        Component::KubeProxy => kube_proxies_to_check(context, false).collect(),
+        _ => control_plane_instances_to_check(context, component).collect(),
     }
 }
 
 /// The kube-apiserver minor that a component is compared with.
 #[derive(Clone, Copy)]
-pub(super) enum Against {
+pub(super) enum ReferenceApiserver {
     /// Today's newest kube-apiserver, with its minCompatibility.
     Newest,
     /// A kube-apiserver of this future minor.
-    Coming(Minor),
+    Future(Minor),
 }
 
-/// The instances of the rule's component that are too far behind.
+/// The evidence that instances of the rule's component are too many minors behind the kube-apiserver `against`; `None` if
+/// none is.
 pub(super) fn evidence_of_too_far_behind(
     rule: &Rule,
-    context: &Context<'_>,
-    against: Against,
+    context: &RuleContext<'_>,
+    against: ReferenceApiserver,
 ) -> Option<Evidence> {
     evidence_of_too_far_behind_among(rule, context, against, |_| true)
 }
@@ -141,19 +144,19 @@ pub(super) fn evidence_of_too_far_behind(
 /// The instances of the rule's component that are too far behind, among those whose minor passes `includes_minor`.
 pub(super) fn evidence_of_too_far_behind_among(
     rule: &Rule,
-    context: &Context<'_>,
-    against: Against,
+    context: &RuleContext<'_>,
+    against: ReferenceApiserver,
     includes_minor: impl Fn(Minor) -> bool,
 ) -> Option<Evidence> {
     let component = rule.component?;
     let policy = context.policy;
     let (apiserver, min_compatibility, is_ahead) = match against {
-        Against::Newest => (context.apiservers?.hi, context.min_compatibility, false),
-        Against::Coming(minor) => (minor, None, true),
+        ReferenceApiserver::Newest => (context.apiservers?.hi, context.min_compatibility, false),
+        ReferenceApiserver::Future(minor) => (minor, None, true),
     };
     let all = match component {
-        Component::KubeProxy => judged_kube_proxies(context, is_ahead).collect(),
-        _ => judged_components(context, component),
+        Component::KubeProxy => kube_proxies_to_check(context, is_ahead).collect(),
+        _ => instances_to_check(context, component),
     };
     // A component that is upgraded with its kube-apiserver is never behind a future one.
     let may_lag = || all.iter().filter(|one| !(is_ahead && one.is_bound));
@@ -162,7 +165,7 @@ pub(super) fn evidence_of_too_far_behind_among(
     let is_named = |minor| includes_minor(minor) && is_out(minor);
     let groups = group_violations_by_minor(may_lag(), is_named, |minor| {
         let limit = if policy.is_behind(component, minor, apiserver) {
-            Limit::of(
+            Limit::from_binding_limit(
                 policy,
                 policy.older(component, Component::KubeApiserver, minor, apiserver),
             )
@@ -176,7 +179,7 @@ pub(super) fn evidence_of_too_far_behind_among(
             .into_iter()
             .find(|&minor| !is_out(minor))
             .unwrap_or(apiserver);
-        Some(Measured {
+        Some(LimitViolation {
             distance: minor.distance(apiserver),
             limit,
             within,
@@ -196,30 +199,33 @@ pub(super) fn evidence_of_too_far_behind_among(
         groups,
         judged: all.len(),
         fargate: fargate.into_iter().map(str::to_owned).collect(),
-        chosen: context.platform_choice_of(component),
+        chosen: context.cloud_manager_if_platform_picks_version(component),
     }))
 }
 
 /// The instances of the rule's component that are newer than the oldest apiserver, with the evidence.
-pub(super) fn newer_than_oldest_apiserver<'a>(
+pub(super) fn too_new_instances_and_evidence<'a>(
     rule: &Rule,
-    context: &Context<'a>,
+    context: &RuleContext<'a>,
 ) -> Option<(Vec<RunningComponent<'a>>, Evidence)> {
-    let all = judged_components(context, rule.component?);
-    let (newer, evidence) = newer_than_oldest_apiserver_among(&all, context, context.apiservers?)?;
+    let all = instances_to_check(context, rule.component?);
+    let (newer, evidence) = too_new_instances_and_evidence_among(&all, context, context.apiservers?)?;
     Some((newer, Evidence::Newer(evidence)))
 }
 
 /// The instances of the rule's component that are newer than the target of a rollback, as a blocker. Those that go back
 /// together with their kube-apiserver are left out.
-pub(super) fn must_roll_back_first(rule: &Rule, context: &Context<'_>) -> Vec<(Severity, Evidence)> {
+pub(super) fn blockers_for_newer_than_rollback_target(
+    rule: &Rule,
+    context: &RuleContext<'_>,
+) -> Vec<(Severity, Evidence)> {
     let must_roll_back_first = || {
         let target = context.rollback?;
-        let all = judged_components(context, rule.component?);
+        let all = instances_to_check(context, rule.component?);
         let number = all.len();
         let on_their_own: Vec<_> = all.iter().filter(|one| !one.is_bound).copied().collect();
         let (out, newer) =
-            newer_than_oldest_apiserver_among(&on_their_own, context, Apiservers::all_at(target))?;
+            too_new_instances_and_evidence_among(&on_their_own, context, Apiservers::all_at(target))?;
         let fargate = out.iter().filter(|one| one.fargate);
         Some(MustGoFirst {
             fargate: sorted_names(fargate.filter_map(|one| one.node)),
@@ -233,24 +239,25 @@ pub(super) fn must_roll_back_first(rule: &Rule, context: &Context<'_>) -> Vec<(S
     evidence.into_iter().collect()
 }
 
-/// The instances that are newer than the oldest of these apiservers.
-fn newer_than_oldest_apiserver_among<'a>(
-    all: &[RunningComponent<'a>],
-    context: &Context<'a>,
+/// Those of `instances` that are newer than the oldest of these kube-apiservers, with the evidence for a finding; `None`
+/// if there are none.
+fn too_new_instances_and_evidence_among<'a>(
+    instances: &[RunningComponent<'a>],
+    context: &RuleContext<'a>,
     apiservers: Apiservers,
 ) -> Option<(Vec<RunningComponent<'a>>, Newer)> {
-    let component = all.first()?.component;
+    let component = instances.first()?.component;
     let lo = apiservers.lo;
-    let is_out = |minor| context.policy.is_newer(component, minor, lo);
-    let groups = group_violations_by_minor(all.iter(), is_out, |minor| {
-        let row = limits::limit(UPSTREAM, component, Component::KubeApiserver, minor)?;
+    let is_out = |minor| context.policy.is_too_new_for_apiserver(component, minor, lo);
+    let groups = group_violations_by_minor(instances.iter(), is_out, |minor| {
+        let row = limits::find_skew_limit(UPSTREAM, component, Component::KubeApiserver, minor)?;
         let limit = Limit::Minors {
             allowed: row.newer,
             upstream: row.newer,
             set_by: SetBy::Upstream,
             source: row.source.clone().into_owned(),
         };
-        Some(Measured {
+        Some(LimitViolation {
             distance: minor.distance(lo),
             limit,
             within: lo.newer_by(row.newer),
@@ -265,16 +272,16 @@ fn newer_than_oldest_apiserver_among<'a>(
         oldest: lo,
         newest: apiservers.hi,
         groups,
-        judged: all.len(),
+        judged: instances.len(),
         back_to: context.rollback,
-        chosen: context.platform_choice_of(component),
+        chosen: context.cloud_manager_if_platform_picks_version(component),
     };
-    let newer = all.iter().filter(|one| is_out(one.minor));
+    let newer = instances.iter().filter(|one| is_out(one.minor));
     Some((newer.copied().collect(), evidence))
 }
 
 /// How far the instances of one minor are outside a limit.
-struct Measured {
+struct LimitViolation {
     distance: u16,
     limit: Limit,
     within: Minor,
@@ -283,28 +290,28 @@ struct Measured {
 
 /// The instances that break a limit, grouped by minor, oldest first.
 fn group_violations_by_minor<'j, 'a: 'j>(
-    all: impl Iterator<Item = &'j RunningComponent<'a>>,
-    is_out: impl Fn(Minor) -> bool,
-    measure: impl Fn(Minor) -> Option<Measured>,
+    instances: impl Iterator<Item = &'j RunningComponent<'a>>,
+    breaks_limit: impl Fn(Minor) -> bool,
+    describe_violation: impl Fn(Minor) -> Option<LimitViolation>,
 ) -> Vec<Group> {
     let mut by_minor = BTreeMap::new();
-    for one in all {
+    for one in instances {
         let known = by_minor.entry(one.minor);
         if let Some((subjects, versions)) =
-            known.or_insert_with(|| is_out(one.minor).then(|| (Vec::new(), BTreeSet::new())))
+            known.or_insert_with(|| breaks_limit(one.minor).then(|| (Vec::new(), BTreeSet::new())))
         {
-            subjects.push(one.subject());
+            subjects.push(one.as_finding_subject());
             versions.extend(one.version.map(Version::raw));
         }
     }
     let groups = by_minor.into_iter().filter_map(|(minor, members)| {
         let (mut subjects, versions) = members?;
-        let Measured {
+        let LimitViolation {
             distance,
             limit,
             within,
             fails_from,
-        } = measure(minor)?;
+        } = describe_violation(minor)?;
         let count = subjects.len();
         sort_distinct(&mut subjects);
         Some(Group {

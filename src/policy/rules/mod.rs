@@ -17,8 +17,8 @@ pub(crate) mod rollout;
 mod rule;
 
 use super::finding::Finding;
-pub(crate) use rule::Context;
-pub use rule::{About, Allows, Rule, Side};
+pub(crate) use rule::RuleContext;
+pub use rule::{AllowedSkew, Rule, RuleTopic, SkewDirection};
 
 pub(crate) type Rules = &'static [&'static Rule];
 
@@ -61,9 +61,9 @@ pub static ALL: Rules = &[
 ];
 
 /// The findings of these rules, in the order of the report.
-pub(crate) fn judge<'r>(
+pub(crate) fn apply_rules<'r>(
     rules: impl IntoIterator<Item = &'r &'static Rule>,
-    context: &Context<'_>,
+    context: &RuleContext<'_>,
 ) -> Vec<Finding> {
     let mut findings = Vec::new();
     for &rule in rules {
@@ -83,7 +83,8 @@ pub(crate) fn sort_findings(findings: &mut [Finding]) {
     findings.sort_by_cached_key(|finding| (std::cmp::Reverse(finding.severity), finding.key()));
 }
 
-/// The rule for a printed key: that of a finding or of a rule, with or without its first part.
+/// The rule that a key such as `version-skew/kubelet-current` names. The key may be a finding's or a rule's, and the
+/// prefix `version-skew/` is optional.
 pub fn named(text: &str) -> Option<&'static Rule> {
     let matches = |rule: &Rule, text: &str| {
         text == rule.name || text == rule.key() || {
@@ -129,8 +130,8 @@ mod tests {
         for rule in ALL {
             assert!(names.insert(rule.name), "{} is there twice", rule.name);
             let allows = match rule.allows {
-                Allows::InWords(text) => text,
-                Allows::ByTable(..) => "By the table of limits.",
+                AllowedSkew::InWords(text) => text,
+                AllowedSkew::ByTable(..) => "By the table of limits.",
             };
             for text in [rule.what, rule.why, allows, rule.remedy] {
                 assert!(text.len() > 20 && text.ends_with('.'), "{}: {text:?}", rule.name);

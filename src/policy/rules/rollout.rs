@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::distance;
-use super::rule::{About, Allows, Context, Rule, at_most_one_finding};
+use super::rule::{AllowedSkew, Rule, RuleContext, RuleTopic, at_most_one_finding};
 use crate::inventory::component::Component;
 use crate::inventory::extras::Controller;
 use crate::inventory::read_gap::Resource;
@@ -11,52 +11,56 @@ use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Inventory, Node};
 use crate::policy::evidence::{Evidence, LeftBehind, SetBy};
 use crate::policy::question::{Question, Target};
-use crate::policy::target::is_reached;
+use crate::policy::target::has_control_plane_reached_target;
 use crate::policy::verdict::Severity;
 
-/// The minor of the target if the control plane already runs it, as in the second stage of a rollout. `asked` is the
-/// question as it was typed.
+/// The minor of the target if `--rollout` is given and the control plane already runs that target, so that only nodes
+/// remain to upgrade. `asked` is the question as it was typed, before a reached target is removed from it.
 pub(crate) fn target_minor_if_reached(asked: &Question, inventory: &Inventory) -> Option<Minor> {
     (asked.target.as_ref())
-        .filter(|target| asked.rollout.is_some() && !asked.rollback && is_reached(target, inventory))
-        .and_then(Target::minor)
+        .filter(|target| {
+            asked.rollout.is_some() && !asked.rollback && has_control_plane_reached_target(target, inventory)
+        })
+        .and_then(Target::explicit_minor)
 }
 
 pub(crate) static LEFT_BEHIND: Rule = Rule {
     name: "rollout/left-behind",
     component: Some(Component::Kubelet),
     severities: &[Severity::Warning],
-    about: About::Rollout,
+    about: RuleTopic::Rollout,
     what: "Kubelets below the target minor version that the rollout list omits.",
     why: "They stay on their old minor. That may be allowed after this rollout, and then a later one is refused because \
           of them. This finding names them while it is still cheap to add them.",
-    allows: Allows::InWords(
+    allows: AllowedSkew::InWords(
         "A name matches a node's own name, its kubernetes.io/hostname label or its Hostname address. A patch upgrade \
          leaves no node behind. A list that names a k0s controller must name every running one below the target.",
     ),
     remedy: "Add these nodes to the rollout, or plan another one for them before the minor that will be refused.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
-    judge: |_, context| at_most_one_finding(Severity::Warning, nodes_left_behind(context)),
+    judge: |_, context| {
+        at_most_one_finding(Severity::Warning, evidence_of_nodes_omitted_from_rollout(context))
+    },
 };
 
-fn nodes_left_behind(context: &Context<'_>) -> Option<Evidence> {
+fn evidence_of_nodes_omitted_from_rollout(context: &RuleContext<'_>) -> Option<Evidence> {
     let target = context.target.or(context.rollout_reached)?;
     let listed = names_as_set(context.rollout?);
     let mut refused: BTreeMap<Minor, Vec<&str>> = BTreeMap::new();
     let mut versions: Vec<&Version> = Vec::new();
     let mut judged = 0;
-    for node in context.judged_nodes() {
+    for node in context.nodes_to_check() {
         let Some(version) = &node.kubelet.version else {
             continue;
         };
         judged += 1;
-        if version.minor() < target && !node.is_bound() && !is_listed(node, &listed) {
+        if version.minor() < target && !node.is_bound() && !is_named_in_rollout(node, &listed) {
             let until = context.policy.good_until(Component::Kubelet, version.minor());
             refused.entry(until.next()).or_default().push(&node.name);
             versions.push(version);
         }
     }
-    for (host, version, is_named) in controller_hosts_versions_and_whether_listed(context, &listed) {
+    for (host, version, is_named) in k0s_hosts_versions_and_whether_in_rollout(context, &listed) {
         let node = context.inventory.node(host);
         judged += usize::from(node.is_none());
         // Any other Node was counted with the kubelets, or is excluded.
@@ -77,20 +81,20 @@ fn nodes_left_behind(context: &Context<'_>) -> Option<Evidence> {
                 .collect(),
             versions: distance::distinct_versions(versions.into_iter()),
             judged,
-            set_by: SetBy::of(context.policy),
+            set_by: SetBy::from_policy(context.policy),
             source: context.policy.source.clone(),
         })
     })
 }
 
-/// The host and the version of each running controller, and whether the list names it. Empty for a list of workers
-/// alone, whose controllers are upgraded in another way.
-fn controller_hosts_versions_and_whether_listed<'a>(
-    context: &Context<'a>,
-    listed: &BTreeSet<&str>,
+/// The host and the version of each running k0s controller, and whether `--rollout` names it. Empty if `--rollout` names
+/// no controller, because the controllers are then upgraded in another way.
+fn k0s_hosts_versions_and_whether_in_rollout<'a>(
+    context: &RuleContext<'a>,
+    rollout_names: &BTreeSet<&str>,
 ) -> Vec<(&'a str, &'a Version, bool)> {
     let all = &context.inventory.extras.controllers;
-    let is_named = |controller: &Controller| listed.iter().any(|name| controller.is_on(name));
+    let is_named = |controller: &Controller| rollout_names.iter().any(|name| controller.runs_on_host(name));
     if !all.iter().any(is_named) {
         return Vec::new();
     }
@@ -101,11 +105,11 @@ fn controller_hosts_versions_and_whether_listed<'a>(
         .filter(|it| it.component == Component::KubeApiserver);
     let running = apiservers.filter_map(|apiserver| {
         let host = apiserver.node.as_deref()?;
-        let controller = all.iter().find(|it| it.is_on(host))?;
+        let controller = all.iter().find(|it| it.runs_on_host(host))?;
         let has_listed_node = context
             .inventory
             .node(host)
-            .is_some_and(|it| is_listed(it, listed));
+            .is_some_and(|it| is_named_in_rollout(it, rollout_names));
         Some((
             host,
             apiserver.version.as_ref()?,
@@ -115,18 +119,18 @@ fn controller_hosts_versions_and_whether_listed<'a>(
     running.collect()
 }
 
-/// The names in a rollout list, as a set.
+/// The node names of `--rollout`, as a set.
 pub(crate) fn names_as_set(rollout: &[String]) -> BTreeSet<&str> {
     rollout.iter().map(String::as_str).collect()
 }
 
-/// Whether a rollout list contains `node`, under any of its names.
-pub(crate) fn is_listed(node: &Node, listed: &BTreeSet<&str>) -> bool {
-    names_of(node).any(|name| listed.contains(name))
+/// Whether `--rollout` names `node`, by its own name or by a host name.
+pub(crate) fn is_named_in_rollout(node: &Node, rollout_names: &BTreeSet<&str>) -> bool {
+    node_name_and_aliases(node).any(|name| rollout_names.contains(name))
 }
 
-/// The names of a node that a rollout list may use.
-fn names_of(node: &Node) -> impl Iterator<Item = &str> {
+/// The names by which `--rollout` may refer to a node: its own, and its host names.
+fn node_name_and_aliases(node: &Node) -> impl Iterator<Item = &str> {
     std::iter::once(node.name.as_str()).chain(node.aliases.iter().map(String::as_str))
 }
 
@@ -134,10 +138,10 @@ pub(crate) static UNKNOWN_NODE: Rule = Rule {
     name: "rollout/unknown-node",
     component: None,
     severities: &[Severity::Warning],
-    about: About::Rollout,
+    about: RuleTopic::Rollout,
     what: "Names in the rollout list that match no node.",
     why: "A misspelt name leaves a node behind that was meant to be upgraded.",
-    allows: Allows::InWords(
+    allows: AllowedSkew::InWords(
         "A name matches a node's own name, its kubernetes.io/hostname label or its Hostname address, or a k0s controller.",
     ),
     remedy: "Correct the names. A k0s controller without a kubelet is known only if its ControlNode or its Lease was read.",
@@ -145,13 +149,13 @@ pub(crate) static UNKNOWN_NODE: Rule = Rule {
     judge: |_, context| at_most_one_finding(Severity::Warning, evidence_of_unknown_rollout_names(context)),
 };
 
-fn evidence_of_unknown_rollout_names(context: &Context<'_>) -> Option<Evidence> {
+fn evidence_of_unknown_rollout_names(context: &RuleContext<'_>) -> Option<Evidence> {
     let rollout = context.rollout?;
-    if context.inventory.may_have_unread(Resource::Nodes) {
+    if context.inventory.may_lack_objects_of(Resource::Nodes) {
         return None;
     }
     let nodes = context.inventory.nodes.iter();
-    let known: BTreeSet<&str> = nodes.flat_map(names_of).collect();
+    let known: BTreeSet<&str> = nodes.flat_map(node_name_and_aliases).collect();
     let names = rollout.iter().map(String::as_str);
     let is_controller = |name: &str| {
         context
@@ -159,7 +163,7 @@ fn evidence_of_unknown_rollout_names(context: &Context<'_>) -> Option<Evidence> 
             .extras
             .controllers
             .iter()
-            .any(|it| it.is_on(name))
+            .any(|it| it.runs_on_host(name))
     };
     let unknown = distance::sorted_names(names.filter(|name| !known.contains(name) && !is_controller(name)));
     (!unknown.is_empty()).then_some(Evidence::UnknownNames(unknown))

@@ -3,17 +3,17 @@
 use std::collections::BTreeSet;
 
 use super::row;
-use crate::render::sentences::Blockers;
+use crate::render::sentences::UpgradeBlockers;
 use crate::render::{node_rows, sentences};
 use crate::report::fleet::{Fleet, FleetRow};
-use crate::report::good_until::Until;
+use crate::report::good_until::NewestSupportedMinor;
 use crate::report::{Judgement, Report, TargetKind};
 
-/// How many blocking pools a cell for people names. The others are counted.
+/// How many of the pools that block an upgrade are named in a cluster's table row. The others are only counted.
 const MAX_NAMED_POOLS: usize = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Column {
+pub(crate) enum ClusterListColumn {
     Cluster,
     Server,
     Target,
@@ -27,7 +27,7 @@ pub(crate) enum Column {
     GoodUntil,
 }
 
-impl Column {
+impl ClusterListColumn {
     pub(crate) const ALL: [Self; 11] = [
         Self::Cluster,
         Self::Server,
@@ -43,12 +43,13 @@ impl Column {
     ];
 
     /// The columns that these clusters need: the target only where targets differ, pools and risks only if there are any.
-    pub(crate) fn of(fleet: &Fleet) -> Vec<Self> {
+    pub(crate) fn needed_for_fleet(fleet: &Fleet) -> Vec<Self> {
         let judged = || fleet.rows.iter().filter(|row| row.unjudged.is_none());
-        let targets_differ =
-            row::shared_target(fleet).is_none() && judged().any(|row| row.report.target.is_some());
+        let targets_differ = row::target_common_to_all_clusters(fleet).is_none()
+            && judged().any(|row| row.report.target.is_some());
         let any_blocks = judged().any(|row| {
-            !nodes_to_move_first(&row.report).is_empty() || !row.report.managers_blocking_target().is_empty()
+            !nodes_blocking_target(&row.report).is_empty()
+                || !row.report.managers_blocking_target().is_empty()
         });
         let is_needed = |column: &Self| match column {
             Self::Target => targets_differ,
@@ -59,7 +60,7 @@ impl Column {
         Self::ALL.into_iter().filter(is_needed).collect()
     }
 
-    pub(crate) const fn head(self) -> &'static str {
+    pub(crate) const fn heading(self) -> &'static str {
         match self {
             Self::Cluster => "CLUSTER",
             Self::Server => "SERVER",
@@ -82,7 +83,8 @@ impl Column {
         )
     }
 
-    /// How important the column is. On a narrow terminal the lowest rank is left out first; rank 100 always stays.
+    /// How important the column is, up to 100. A narrow terminal drops the least important column first, and never one of
+    /// 100.
     pub(crate) const fn importance_on_narrow_terminal(self) -> u8 {
         match self {
             Self::Cluster | Self::Target | Self::Verdict => 100,
@@ -97,14 +99,14 @@ impl Column {
         }
     }
 
-    /// The cell of a cluster for people, with a dash in place of no value.
-    pub(crate) fn cell(self, row: &FleetRow) -> String {
-        self.value(row).unwrap_or_else(|| "-".to_owned())
+    /// What this column shows for a cluster in output for people: its text, or a dash if it has none.
+    pub(crate) fn cell_text_or_dash(self, row: &FleetRow) -> String {
+        self.cell_text(row).unwrap_or_else(|| "-".to_owned())
     }
 
-    /// The text of a cluster in this column, if it has one. A count that would be 0 is `?` if something that it depends on
-    /// was not read.
-    fn value(self, row: &FleetRow) -> Option<String> {
+    /// What this column shows for a cluster, if anything. A count of 0 becomes `?` if data that it depends on could not be
+    /// read.
+    fn cell_text(self, row: &FleetRow) -> Option<String> {
         let report = &row.report;
         let is_judged = row.unjudged.is_none();
         let counted = |number: usize, is_known: bool| match number {
@@ -126,18 +128,25 @@ impl Column {
                 // A patch has no path, and no node must go before it.
                 let is_patch = report.target.iter().any(|it| it.kind == TargetKind::Patch);
                 let is_known = report.in_policy.is_some() && (is_patch || !report.path.is_empty());
-                let later = Blockers::of(report, None, |_| true).nodes_that_must_wait(report);
-                let first = Blockers::nodes_to_move_first(report).0.into_iter();
+                let later = UpgradeBlockers::on_way_to_target(report, None, |_| true)
+                    .nodes_awaiting_control_plane_upgrade(report);
+                let first = UpgradeBlockers::nodes_and_whether_daemon_set_blocks(report)
+                    .0
+                    .into_iter();
                 counted(first.filter(|node| !later.contains(node)).count(), is_known)
             }
             Self::OutToday => counted(report.out_today.nodes.len(), report.in_policy.is_some()),
             Self::NotAssessed => sentences::with_thousands_separators(report.not_assessed.len()),
             Self::Risks => counted(report.risks().len(), true),
             Self::BlockingPools | Self::GoodUntil if !is_judged => "?".to_owned(),
-            Self::GoodUntil => good_until(report),
+            Self::GoodUntil => newest_supported_minor_text(report),
             Self::BlockingPools => {
-                let (nodes, has_daemon_set) = Blockers::nodes_to_move_first(report);
-                let pools = pools_of_nodes(report, &nodes, Some(node_rows::no_pool_label(&report.nodes)));
+                let (nodes, has_daemon_set) = UpgradeBlockers::nodes_and_whether_daemon_set_blocks(report);
+                let pools = pool_names_of_nodes(
+                    report,
+                    &nodes,
+                    Some(node_rows::label_for_nodes_without_pool(&report.nodes)),
+                );
                 let components = report.managers_blocking_target().into_iter();
                 shortened_list(
                     components
@@ -150,43 +159,44 @@ impl Column {
         })
     }
 
-    /// The cell of a cluster for programs, which is empty without a value. Every blocking node counts, also for its
-    /// kube-proxy, and every blocking pool is named. A node without a pool is named itself, components are not among the
-    /// pools, and the verdict has no remarks.
+    /// What this column has for a cluster in CSV; empty if it has no value. It differs from the table: a node counts as
+    /// blocking even if only its kube-proxy blocks, all blocking pools are named, a node without a pool appears by its own
+    /// name, components are not listed among the pools, and the verdict has no remarks.
     pub(super) fn csv_field(self, row: &FleetRow) -> String {
-        let first = nodes_to_move_first(&row.report);
+        let first = nodes_blocking_target(&row.report);
         let is_blocked = row.unjudged.is_none() && !first.is_empty();
         match self {
-            Self::Verdict => row::verdict(row),
+            Self::Verdict => row::verdict_words(row),
             Self::UpgradeFirst if is_blocked && row.report.target.is_some() => first.len().to_string(),
             Self::BlockingPools if row.unjudged.is_none() => {
-                shortened_list(pools_of_nodes(&row.report, first, None), usize::MAX).unwrap_or_default()
+                shortened_list(pool_names_of_nodes(&row.report, first, None), usize::MAX).unwrap_or_default()
             }
-            _ if self.is_count() => self.value(row).map_or_default(|count| count.replace(',', "")),
-            _ => self.value(row).unwrap_or_default(),
+            _ if self.is_count() => self.cell_text(row).map_or_default(|count| count.replace(',', "")),
+            _ => self.cell_text(row).unwrap_or_default(),
         }
     }
 }
 
-/// The newest minor version that the control plane may reach if nothing else is upgraded. If a version is unread,
+/// The newest minor version that the control plane may reach if nothing else is upgraded. If a version could not be read,
 /// this is only an upper limit.
-fn good_until(report: &Judgement) -> String {
+fn newest_supported_minor_text(report: &Judgement) -> String {
     let is_unread = report.in_policy.is_none() || report.nodes.iter().any(|row| row.half_unread);
-    match report.good_until.of_cluster(report) {
+    match report.good_until.newest_minor_supported_by_cluster(report) {
         _ if report.in_policy == Some(false) => "out today".to_owned(),
         Some(until) if !is_unread => until.to_string(),
-        Some(Until::Minor(minor)) => format!("≤{minor}"),
-        Some(Until::Any) | None => "?".to_owned(),
+        Some(NewestSupportedMinor::Minor(minor)) => format!("≤{minor}"),
+        Some(NewestSupportedMinor::Any) | None => "?".to_owned(),
     }
 }
 
-/// The nodes whose kubelet or kube-proxy must move before the target.
-fn nodes_to_move_first(report: &Report) -> &[String] {
+/// The nodes whose kubelet or kube-proxy must be upgraded before the control plane reaches the target.
+fn nodes_blocking_target(report: &Report) -> &[String] {
     report.path.last().map_or(&[], |hop| &hop.move_first)
 }
 
-/// The pools of `nodes`, with the worst pool first. `nodes` must be sorted by name.
-fn pools_of_nodes<'a>(
+/// The distinct pool names of `nodes`, with the pool of the worst skew first. `nodes` must be sorted by name. A node
+/// without a pool appears as `no_pool_label`, or by its own name if that is `None`.
+fn pool_names_of_nodes<'a>(
     report: &'a Report,
     nodes: &[impl AsRef<str>],
     no_pool_label: Option<&'a str>,
@@ -203,7 +213,7 @@ fn pools_of_nodes<'a>(
 }
 
 /// The first names and the number of the others, or `None` if there is no name.
-fn shortened_list<'a>(names: impl Iterator<Item = &'a str>, at_most: usize) -> Option<String> {
+fn shortened_list<'a>(names: impl Iterator<Item = &'a str>, max_names: usize) -> Option<String> {
     let names: Vec<&str> = names.collect();
-    (!names.is_empty()).then(|| sentences::names(&names, at_most))
+    (!names.is_empty()).then(|| sentences::names(&names, max_names))
 }

@@ -2,62 +2,66 @@
 
 use unicode_width::UnicodeWidthStr as _;
 
-use super::columns::Column;
+use super::columns::ClusterListColumn;
 use super::names;
 use crate::report::fleet::Fleet;
 
 pub(crate) const GAP: usize = 2;
 /// The names of clusters are never shortened below this width.
 const SHORTEST_NAME: usize = 16;
-/// A cell is shortened to this width before an important column is left out.
+/// On a narrow terminal, wider columns are cut to this width before an important column is left out.
 const LONG_CELL: usize = 32;
-/// Columns below this rank are left out before a name is cut.
+/// Columns whose importance (`ClusterListColumn::importance_on_narrow_terminal`) is below this are left out before a
+/// cluster's name is cut.
 const IMPORTANT_RANK: u8 = 50;
 
-pub(crate) struct Layout {
+pub(crate) struct ClusterListLayout {
     /// The columns with their widths, beginning with that of the names.
-    pub(crate) columns: Vec<(Column, usize)>,
+    pub(crate) columns: Vec<(ClusterListColumn, usize)>,
     /// The name of each cluster, as it is shown.
     pub(crate) names: Vec<String>,
 }
 
-impl Layout {
-    /// Chooses the columns and their widths. On a narrow terminal, empty columns are left out first, then the parts
-    /// that the names share, and then other columns. `cell` gives the escaped text of a cell.
-    pub(crate) fn of(
+impl ClusterListLayout {
+    /// Chooses the columns of the table of clusters, and their widths. If the terminal is too narrow, it first leaves out
+    /// empty columns, then the parts that the clusters' names share, and then other columns. `text_of_cell` returns the
+    /// escaped text for a row index and a column.
+    pub(crate) fn fit_to_terminal(
         fleet: &Fleet,
-        terminal: usize,
-        dots: &str,
-        cell: impl Fn(usize, Column) -> String,
+        terminal_width: usize,
+        ellipsis: &str,
+        text_of_cell: impl Fn(usize, ClusterListColumn) -> String,
     ) -> Self {
         let order: Vec<usize> = (0..fleet.rows.len()).collect();
-        Self::in_order(fleet, &order, terminal, dots, cell)
+        Self::fit_rows_to_terminal(fleet, &order, terminal_width, ellipsis, text_of_cell)
     }
 
-    /// Like [`Self::of`], for rows that are shown in this `order`. The names are then in that order too.
-    pub(super) fn in_order(
+    /// Chooses columns and widths like [`Self::fit_to_terminal`], for clusters that are shown in the order of the indexes in
+    /// `row_order`. The names are then in that order too.
+    pub(super) fn fit_rows_to_terminal(
         fleet: &Fleet,
-        order: &[usize],
-        terminal: usize,
-        dots: &str,
-        cell: impl Fn(usize, Column) -> String,
+        row_order: &[usize],
+        terminal_width: usize,
+        ellipsis: &str,
+        text_of_cell: impl Fn(usize, ClusterListColumn) -> String,
     ) -> Self {
-        let rows = || order.iter().copied();
-        let cells = |column| rows().map(|row| cell(row, column)).collect::<Vec<_>>();
+        let rows = || row_order.iter().copied();
+        let cells = |column| rows().map(|row| text_of_cell(row, column)).collect::<Vec<_>>();
         let is_empty = |column| {
             let mut judged = rows().filter(|row| fleet.rows[*row].unjudged.is_none());
-            judged.all(|row| matches!(cell(row, column).as_str(), "0" | "-"))
+            judged.all(|row| matches!(text_of_cell(row, column).as_str(), "0" | "-"))
         };
-        let others = Column::of(fleet).into_iter().skip(1);
+        let others = ClusterListColumn::needed_for_fleet(fleet).into_iter().skip(1);
         let mut columns: Vec<_> = others.map(|it| (it, column_width(it, &cells(it)))).collect();
-        let room =
-            |columns: &[(Column, usize)]| terminal.saturating_sub(columns.iter().map(|it| it.1 + GAP).sum());
-        let whole = cells(Column::Cluster);
-        if room(&columns) < column_width(Column::Cluster, &whole) {
+        let room = |columns: &[(ClusterListColumn, usize)]| {
+            terminal_width.saturating_sub(columns.iter().map(|it| it.1 + GAP).sum())
+        };
+        let whole = cells(ClusterListColumn::Cluster);
+        if room(&columns) < column_width(ClusterListColumn::Cluster, &whole) {
             columns.retain(|(column, _)| column.importance_on_narrow_terminal() == 100 || !is_empty(*column));
         }
-        let brief = names::without_shared_parts(&whole, SHORTEST_NAME, dots);
-        let needed = column_width(Column::Cluster, &brief);
+        let brief = names::abbreviate_shared_name_parts(&whole, SHORTEST_NAME, ellipsis);
+        let needed = column_width(ClusterListColumn::Cluster, &brief);
         while room(&columns) < needed {
             let kept_from = if room(&columns) < LONG_CELL {
                 100
@@ -76,15 +80,21 @@ impl Layout {
                 (None, None) => break,
             }
         }
-        let names = names::shorten_names_to_width(&whole, room(&columns).max(SHORTEST_NAME), dots);
-        columns.insert(0, (Column::Cluster, column_width(Column::Cluster, &names)));
+        let names = names::shorten_names_to_width(&whole, room(&columns).max(SHORTEST_NAME), ellipsis);
+        columns.insert(
+            0,
+            (
+                ClusterListColumn::Cluster,
+                column_width(ClusterListColumn::Cluster, &names),
+            ),
+        );
         Self { columns, names }
     }
 }
 
-fn column_width(column: Column, cells: &[String]) -> usize {
+fn column_width(column: ClusterListColumn, cells: &[String]) -> usize {
     cells
         .iter()
         .map(|cell| cell.width())
-        .fold(column.head().width(), usize::max)
+        .fold(column.heading().width(), usize::max)
 }

@@ -9,4 +9,4 @@ mod table;
 mod write;
 
 pub use write::{check, write};
-pub(crate) use write::{notes, shows_nodes};
+pub(crate) use write::{gate_failure_lines_for_stderr, output_lists_nodes};

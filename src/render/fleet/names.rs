@@ -2,28 +2,33 @@
 
 use unicode_width::UnicodeWidthStr as _;
 
-use crate::lists::grouped;
-use crate::render::shortened::shortened;
+use crate::lists::group_by_key_in_first_seen_order;
+use crate::render::shortened::shorten_in_middle;
 
-/// The characters that divide a context's name or a path into parts. `WORDS` also divides those parts into words.
+/// The characters at which a context's name or a file path is split, to find the parts that several names share. `WORDS`
+/// adds `-` and `.` to them.
 const PARTS: &[char] = &[':', '/', '\\', '_', '@'];
 const WORDS: &[char] = &[':', '/', '\\', '_', '@', '-', '.'];
 
 /// Shortens the names of clusters to `width`. If even the words that differ do not fit, a name ends in the number of
 /// its row.
-pub(crate) fn shorten_names_to_width(names: &[String], width: usize, dots: &str) -> Vec<String> {
-    let brief = without_shared_parts(names, width, dots);
-    let mut shown: Vec<String> = brief.iter().map(|name| shortened(name, width, dots)).collect();
-    for mut rows in rows_with_equal_text(&shown) {
+pub(crate) fn shorten_names_to_width(names: &[String], width: usize, ellipsis: &str) -> Vec<String> {
+    let brief = abbreviate_shared_name_parts(names, width, ellipsis);
+    let mut shown: Vec<String> = brief
+        .iter()
+        .map(|name| shorten_in_middle(name, width, ellipsis))
+        .collect();
+    for mut rows in index_groups_of_duplicates(&shown) {
         rows.retain(|row| shown[*row] != names[*row]);
-        for (row, name) in keep_differing_parts(names, &rows, WORDS, dots) {
-            shown[row] = shortened(&name, width, dots);
+        for (row, name) in indexed_names_without_shared_parts(names, &rows, WORDS, ellipsis) {
+            shown[row] = shorten_in_middle(&name, width, ellipsis);
         }
     }
-    for row in rows_with_equal_text(&shown).concat() {
+    for row in index_groups_of_duplicates(&shown).concat() {
         if shown[row] != names[row] {
             let number = format!(" #{}", row + 1);
-            shown[row] = shortened(&brief[row], width.saturating_sub(number.len()), dots) + &number;
+            shown[row] =
+                shorten_in_middle(&brief[row], width.saturating_sub(number.len()), ellipsis) + &number;
         }
     }
     shown
@@ -31,31 +36,32 @@ pub(crate) fn shorten_names_to_width(names: &[String], width: usize, dots: &str)
 
 /// Removes the parts that names of the same form share, if one of them is wider than `width`. An ARN of EKS keeps the
 /// name of its cluster, and the region or the account only where two clusters would otherwise look alike.
-pub(super) fn without_shared_parts(names: &[String], width: usize, dots: &str) -> Vec<String> {
+pub(super) fn abbreviate_shared_name_parts(names: &[String], width: usize, ellipsis: &str) -> Vec<String> {
     let mut brief = names.to_vec();
     let form = |name: &String| {
         (
-            parse_eks_arn(name).is_some(),
+            region_account_cluster_of_eks_arn(name).is_some(),
             name.matches(PARTS).collect::<String>(),
         )
     };
-    for (_, rows) in grouped(names.iter().map(form).zip(0..)) {
+    for (_, rows) in group_by_key_in_first_seen_order(names.iter().map(form).zip(0..)) {
         if rows.iter().all(|row| names[*row].width() <= width) {
             continue;
         }
         let arns: Vec<_> = rows
             .iter()
-            .filter_map(|row| parse_eks_arn(&names[*row]))
+            .filter_map(|row| region_account_cluster_of_eks_arn(&names[*row]))
             .collect();
         if arns.is_empty() && rows.len() > 1 {
-            for (row, name) in keep_differing_parts(names, &rows, PARTS, dots) {
+            for (row, name) in indexed_names_without_shared_parts(names, &rows, PARTS, ellipsis) {
                 brief[row] = name;
             }
         }
         // The number of further contexts may follow a name.
         let clusters = arns.iter().map(|[.., cluster]| cluster.split(' ').next());
-        for (_, same) in grouped(clusters.zip(0..)) {
-            let regions = grouped(same.iter().map(|at: &usize| (arns[*at][0], ()))).len();
+        for (_, same) in group_by_key_in_first_seen_order(clusters.zip(0..)) {
+            let regions =
+                group_by_key_in_first_seen_order(same.iter().map(|at: &usize| (arns[*at][0], ()))).len();
             for at in &same {
                 let [region, account, cluster] = arns[*at];
                 let parts = [
@@ -66,7 +72,7 @@ pub(super) fn without_shared_parts(names: &[String], width: usize, dots: &str) -
                 brief[rows[*at]] = parts
                     .into_iter()
                     .flatten()
-                    .flat_map(|part| [dots, part])
+                    .flat_map(|part| [ellipsis, part])
                     .collect();
             }
         }
@@ -74,8 +80,8 @@ pub(super) fn without_shared_parts(names: &[String], width: usize, dots: &str) -
     brief
 }
 
-/// The region, the account and the cluster of an ARN.
-fn parse_eks_arn(name: &str) -> Option<[&str; 3]> {
+/// The region, the account and the cluster name in the ARN of an EKS cluster. `None` if `name` is no such ARN.
+fn region_account_cluster_of_eks_arn(name: &str) -> Option<[&str; 3]> {
     match name.split(':').collect::<Vec<_>>()[..] {
         ["arn", _, "eks", region, account, cluster] => {
             Some([region, account, cluster.strip_prefix("cluster/")?])
@@ -84,11 +90,17 @@ fn parse_eks_arn(name: &str) -> Option<[&str; 3]> {
     }
 }
 
-/// The names of these rows, with dots for the parts that all have in the same place. The last part always stays.
-fn keep_differing_parts(names: &[String], rows: &[usize], ends: &[char], dots: &str) -> Vec<(usize, String)> {
-    let all: Vec<Vec<&str>> = rows
+/// Abbreviates the names at `name_indexes`, and returns each with its index. A name is split at `separators`, and
+/// `ellipsis` replaces the parts that all have in the same position. The last part always stays.
+fn indexed_names_without_shared_parts(
+    names: &[String],
+    name_indexes: &[usize],
+    separators: &[char],
+    ellipsis: &str,
+) -> Vec<(usize, String)> {
+    let all: Vec<Vec<&str>> = name_indexes
         .iter()
-        .map(|row| names[*row].split_inclusive(ends).collect())
+        .map(|row| names[*row].split_inclusive(separators).collect())
         .collect();
     let is_shared = |at: usize| {
         all.iter()
@@ -100,19 +112,21 @@ fn keep_differing_parts(names: &[String], rows: &[usize], ends: &[char], dots: &
         for (at, part) in parts.iter().enumerate() {
             if shared.get(at) != Some(&true) {
                 name.push_str(part);
-            } else if !name.ends_with(dots) {
+            } else if !name.ends_with(ellipsis) {
                 // The dots replace the separator too.
                 name.pop();
-                name.push_str(dots);
+                name.push_str(ellipsis);
             }
         }
         name
     };
-    rows.iter().copied().zip(all.iter().map(brief)).collect()
+    name_indexes.iter().copied().zip(all.iter().map(brief)).collect()
 }
 
-/// The groups of rows that show the same text.
-fn rows_with_equal_text(shown: &[String]) -> Vec<Vec<usize>> {
-    let groups = grouped(shown.iter().zip(0..)).into_iter().map(|(_, rows)| rows);
+/// The indexes of the names that occur more than once, in one group for each such name.
+fn index_groups_of_duplicates(shown_names: &[String]) -> Vec<Vec<usize>> {
+    let groups = group_by_key_in_first_seen_order(shown_names.iter().zip(0..))
+        .into_iter()
+        .map(|(_, rows)| rows);
     groups.filter(|rows| rows.len() > 1).collect()
 }

@@ -4,10 +4,10 @@ use std::io::{self, Write};
 
 use unicode_width::UnicodeWidthStr as _;
 
-use super::columns::Column;
-use super::layout::{GAP, Layout};
+use super::columns::ClusterListColumn;
+use super::layout::{ClusterListLayout, GAP};
 use super::row;
-use crate::render::shortened::shortened;
+use crate::render::shortened::shorten_in_middle;
 use crate::render::terminal_style::{Paint, TerminalStyle};
 use crate::render::{Format, Style, sentences};
 use crate::report::fleet::Fleet;
@@ -16,38 +16,53 @@ pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn 
     let theme = TerminalStyle::new(style);
     if style.quiet {
         for row in &fleet.rows {
-            writeln!(out, "{}", theme.plain(&row::line_for_programs(row)))?;
+            writeln!(
+                out,
+                "{}",
+                theme.escape_for_terminal(&row::machine_readable_cluster_line(row))
+            )?;
         }
         return Ok(());
     }
-    let summary = theme.wrapped(&theme.plain(&row::summary(fleet)), 0, 2);
-    writeln!(out, "{}\n", theme.paint(&summary, Paint::Strong))?;
+    let summary =
+        theme.wrap_to_terminal_width(&theme.escape_for_terminal(&row::fleet_summary_line(fleet)), 0, 2);
+    writeln!(out, "{}\n", theme.colorize(&summary, Paint::Strong))?;
     let fitting = if format == Format::Wide {
         theme.without_width_limit()
     } else {
         theme
     };
-    let cell = |at: usize, column: Column| theme.plain(&column.cell(&fleet.rows[at]));
-    let (order, width) = (row::worst_first(fleet), fitting.width.unwrap_or(usize::MAX));
-    let Layout { columns, names } = Layout::in_order(fleet, &order, width, theme.dots(), cell);
+    let cell = |at: usize, column: ClusterListColumn| {
+        theme.escape_for_terminal(&column.cell_text_or_dash(&fleet.rows[at]))
+    };
+    let (order, width) = (
+        row::row_indexes_worst_first(fleet),
+        fitting.width.unwrap_or(usize::MAX),
+    );
+    let ClusterListLayout { columns, names } =
+        ClusterListLayout::fit_rows_to_terminal(fleet, &order, width, theme.ellipsis(), cell);
     if !style.no_headers {
-        let heads = aligned_row(&columns, theme, None, |column| column.head().to_owned());
-        writeln!(out, "{}", theme.paint(&heads, Paint::Strong))?;
+        let heads = aligned_row(&columns, theme, None, |column| column.heading().to_owned());
+        writeln!(out, "{}", theme.colorize(&heads, Paint::Strong))?;
     }
     for (&at, name) in order.iter().zip(names) {
         let row = &fleet.rows[at];
-        let paint = if row::is_ready_but_fails(row) {
+        let paint = if row::is_ready_but_fails_gate(row) {
             Paint::Limit
         } else {
-            Paint::of_verdict(row::shown_verdict(row))
+            Paint::of_verdict(row::verdict_for_sign_and_color(row))
         };
         let cell = |column| match column {
-            Column::Cluster => name.clone(),
+            ClusterListColumn::Cluster => name.clone(),
             _ => cell(at, column),
         };
         writeln!(out, "{}", aligned_row(&columns, theme, Some(paint), cell))?;
-        if let Some(cause) = row::explanation(row) {
-            writeln!(out, "{}", theme.wrapped(&theme.plain(&cause), 2, 2))?;
+        if let Some(cause) = row::explanation_below_cluster_row(row) {
+            writeln!(
+                out,
+                "{}",
+                theme.wrap_to_terminal_width(&theme.escape_for_terminal(&cause), 2, 2)
+            )?;
         }
     }
     let rows = || order.iter().map(|at| &fleet.rows[*at]);
@@ -55,18 +70,18 @@ pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn 
         row::prefix_with_cluster_name(row, sentences::lines_of_waivers_in_force(&row.report))
     });
     write_section("ACCEPTED", accepted, theme, out)?;
-    write_section("GATE", rows().flat_map(row::gate_lines), theme, out)?;
+    write_section("GATE", rows().flat_map(row::gate_failure_lines), theme, out)?;
     if style.details {
         for row in rows().filter(|row| row.unjudged.is_none()) {
             writeln!(
                 out,
                 "\n{}",
-                theme.paint(&theme.plain(&row.names.join(", ")), Paint::Strong)
+                theme.colorize(&theme.escape_for_terminal(&row.names.join(", ")), Paint::Strong)
             )?;
             crate::render::write(&row.report, format, style, out)?;
         }
     }
-    writeln!(out, "\n{}", theme.paint(&summary, Paint::Strong))
+    writeln!(out, "\n{}", theme.colorize(&summary, Paint::Strong))
 }
 
 /// Writes lines about some clusters under a heading. Without a line, the heading is left out too.
@@ -80,26 +95,30 @@ fn write_section(
         if index == 0 {
             writeln!(out, "\n{heading}")?;
         }
-        writeln!(out, "{}", theme.wrapped(&theme.plain(&line), 0, 4))?;
+        writeln!(
+            out,
+            "{}",
+            theme.wrap_to_terminal_width(&theme.escape_for_terminal(&line), 0, 4)
+        )?;
     }
     Ok(())
 }
 
 fn aligned_row(
-    columns: &[(Column, usize)],
+    columns_and_widths: &[(ClusterListColumn, usize)],
     theme: TerminalStyle,
-    verdict: Option<Paint>,
-    text: impl Fn(Column) -> String,
+    verdict_color: Option<Paint>,
+    text_of_column: impl Fn(ClusterListColumn) -> String,
 ) -> String {
-    let cell = |&(column, width): &(Column, usize)| {
-        let text = shortened(text(column), width, theme.dots());
+    let cell = |&(column, width): &(ClusterListColumn, usize)| {
+        let text = shorten_in_middle(text_of_column(column), width, theme.ellipsis());
         let blanks = " ".repeat(width - text.width());
-        match verdict {
-            Some(paint) if column == Column::Verdict => theme.paint(&text, paint) + &blanks,
+        match verdict_color {
+            Some(paint) if column == ClusterListColumn::Verdict => theme.colorize(&text, paint) + &blanks,
             _ if column.is_count() => blanks + &text,
             _ => text + &blanks,
         }
     };
-    let cells: Vec<String> = columns.iter().map(cell).collect();
+    let cells: Vec<String> = columns_and_widths.iter().map(cell).collect();
     cells.join(&" ".repeat(GAP)).trim_end().to_owned()
 }

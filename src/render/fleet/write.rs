@@ -5,26 +5,26 @@ use std::io::{self, Write};
 use csv::Writer;
 use maud::{DOCTYPE, html};
 
-use super::columns::Column;
+use super::columns::ClusterListColumn;
 use super::{row, table};
-use crate::ci_commands::CommandFree;
+use crate::ci_commands::CiCommandEscapingWriter;
 use crate::render::csv::escape_cell;
 use crate::render::escape::{self, visible};
 use crate::render::json::list_document;
 use crate::render::junit::{suite_of_cluster, write_document};
 use crate::render::markdown::text::{code_span, escape_prose};
-use crate::render::{Format, Style, sentences, sign_of};
+use crate::render::{Format, Style, sentences, verdict_symbol};
 use crate::report::fleet::{Fleet, FleetRow};
 
 /// The error for a format that can show only a single cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("-o {} shows a single cluster; for many use table, json, yaml, markdown, csv, html or junit", .0.name())]
-pub struct OfOneCluster(Format);
+pub struct SingleClusterFormatError(Format);
 
-/// Rejects a format that cannot show many clusters.
-pub const fn check(format: Format) -> Result<(), OfOneCluster> {
+/// Returns an error if `format` can show only a single cluster.
+pub const fn check(format: Format) -> Result<(), SingleClusterFormatError> {
     match format {
-        Format::Sarif | Format::Name | Format::Runbook => Err(OfOneCluster(format)),
+        Format::Sarif | Format::Name | Format::Runbook => Err(SingleClusterFormatError(format)),
         Format::Table
         | Format::Wide
         | Format::Json
@@ -38,7 +38,7 @@ pub const fn check(format: Format) -> Result<(), OfOneCluster> {
 
 /// Writes the clusters in this format, with a line break at the end.
 pub fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-    let mut out = CommandFree::new(out, crate::render::escapes_of(format));
+    let mut out = CiCommandEscapingWriter::new(out, crate::render::ci_command_escapes_for(format));
     match format {
         Format::Table | Format::Wide => table::write(fleet, format, style, &mut out),
         Format::Json => write_json(fleet, &mut out),
@@ -47,13 +47,15 @@ pub fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn Write) 
         Format::Markdown => write_markdown(fleet, style, &mut out),
         Format::Csv => write_csv(fleet, style, &mut out),
         Format::Html => write_html(fleet, &mut out),
-        Format::Sarif | Format::Name | Format::Runbook => Err(io::Error::other(OfOneCluster(format))),
+        Format::Sarif | Format::Name | Format::Runbook => {
+            Err(io::Error::other(SingleClusterFormatError(format)))
+        }
     }?;
     out.finish()
 }
 
-/// Whether the output has the report of each cluster with a list of its nodes.
-pub(crate) const fn shows_nodes(format: Format, style: &Style) -> bool {
+/// Whether the output for several clusters includes each cluster's own report, with its list of nodes.
+pub(crate) const fn output_lists_nodes(format: Format, style: &Style) -> bool {
     match format {
         Format::Table | Format::Wide => style.details && !style.quiet,
         Format::Markdown => style.details,
@@ -61,19 +63,19 @@ pub(crate) const fn shows_nodes(format: Format, style: &Style) -> bool {
     }
 }
 
-/// Lines for standard error where the format has no place for them: why the gate of each cluster fails.
-pub(crate) fn notes(fleet: &Fleet, format: Format, style: &Style) -> Vec<String> {
-    if !crate::render::lacks_gate_causes(format, style) {
+/// The lines for standard error that say why each cluster fails a pipeline. Empty if the output itself says that.
+pub(crate) fn gate_failure_lines_for_stderr(fleet: &Fleet, format: Format, style: &Style) -> Vec<String> {
+    if !crate::render::omits_gate_failure_reasons(format, style) {
         return Vec::new();
     }
     let judged = fleet.rows.iter().filter(|row| row.unjudged.is_none());
     judged
-        .flat_map(|row| row::prefix_with_cluster_name(row, sentences::gate_causes(&row.report)))
+        .flat_map(|row| row::prefix_with_cluster_name(row, sentences::gate_failure_lines(&row.report)))
         .collect()
 }
 
-/// Writes the clusters as JSON. `items` has the same report for each cluster as a single run, and `clusters` has, in
-/// the same order, what does not belong to a single report.
+/// Writes the clusters as JSON. `items` has each cluster's report, as if it were checked alone. `clusters` has, in the same
+/// order, the names and the state of each.
 fn write_json(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
     escape::write_json(&list_document(fleet), out)
 }
@@ -88,19 +90,22 @@ fn write_junit(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
         .rows
         .iter()
         .map(|row| suite_of_cluster(row.names.join(", "), &row.report));
-    write_document(&row::summary(fleet), &suites.collect::<Vec<_>>(), out)
+    write_document(&row::fleet_summary_line(fleet), &suites.collect::<Vec<_>>(), out)
 }
 
 fn write_csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let mut writer = Writer::from_writer(out);
     // Programs read the columns by position, so the later ones follow the verdict line.
-    let (later, first): (Vec<_>, Vec<_>) = Column::ALL.into_iter().partition(|column| {
+    let (later, first): (Vec<_>, Vec<_>) = ClusterListColumn::ALL.into_iter().partition(|column| {
         matches!(
             column,
-            Column::Target | Column::BlockingPools | Column::Risks | Column::GoodUntil
+            ClusterListColumn::Target
+                | ClusterListColumn::BlockingPools
+                | ClusterListColumn::Risks
+                | ClusterListColumn::GoodUntil
         )
     });
-    let mut record = |cell: &dyn Fn(&Column) -> String, verdict_line: String| {
+    let mut record = |cell: &dyn Fn(&ClusterListColumn) -> String, verdict_line: String| {
         writer.write_record(
             first
                 .iter()
@@ -110,14 +115,20 @@ fn write_csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()
         )
     };
     if !style.no_headers {
-        record(&|column| column.head().to_lowercase(), "verdict line".to_owned())?;
+        record(
+            &|column| column.heading().to_lowercase(),
+            "verdict line".to_owned(),
+        )?;
     }
     for row in &fleet.rows {
-        let cell = |column: &Column| match column.csv_field(row) {
+        let cell = |column: &ClusterListColumn| match column.csv_field(row) {
             number if column.is_count() => number,
             text => escape_cell(&text).into_owned(),
         };
-        record(&cell, escape_cell(&row::line_for_programs(row)).into_owned())?;
+        record(
+            &cell,
+            escape_cell(&row::machine_readable_cluster_line(row)).into_owned(),
+        )?;
     }
     writer.flush()
 }
@@ -126,31 +137,37 @@ fn write_markdown(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Resu
     writeln!(
         out,
         "## {}\n\n{}\n",
-        escape_prose(&row::summary(fleet)),
-        what_is_checked(fleet)
+        escape_prose(&row::fleet_summary_line(fleet)),
+        scope_of_checks_sentence(fleet)
     )?;
-    let (columns, rows) = (Column::of(fleet), rows_worst_first(fleet));
-    let mut line = |cell: &dyn Fn(&Column) -> String| {
+    let (columns, rows) = (
+        ClusterListColumn::needed_for_fleet(fleet),
+        rows_worst_first(fleet),
+    );
+    let mut line = |cell: &dyn Fn(&ClusterListColumn) -> String| {
         let cells: Vec<String> = columns.iter().map(cell).collect();
         writeln!(out, "| {} |", cells.join(" | "))
     };
-    line(&|column| capitalized(column.head()))?;
+    line(&|column| in_sentence_case(column.heading()))?;
     line(&|column| if column.is_count() { "---:" } else { "---" }.to_owned())?;
     for row in &rows {
-        line(&|column| match (column, column.cell(row)) {
-            (Column::Verdict, verdict) => format!("{} {verdict}", sign_and_css_class(row).0),
-            (Column::Cluster | Column::Server | Column::BlockingPools, name) => code_span(&name),
+        line(&|column| match (column, column.cell_text_or_dash(row)) {
+            (ClusterListColumn::Verdict, verdict) => format!("{} {verdict}", sign_and_css_class(row).0),
+            (
+                ClusterListColumn::Cluster | ClusterListColumn::Server | ClusterListColumn::BlockingPools,
+                name,
+            ) => code_span(&name),
             (_, text) => escape_prose(&text),
         })?;
-        if let Some(objection) = row::objection_to_ready(row) {
+        if let Some(objection) = row::problem_text_despite_ready_verdict(row) {
             line(&|column| match column {
-                Column::Verdict => escape_prose(&objection),
+                ClusterListColumn::Verdict => escape_prose(&objection),
                 _ => String::new(),
             })?;
         }
     }
     writeln!(out)?;
-    for line in rows.iter().copied().flat_map(row::line_with_gate_lines) {
+    for line in rows.iter().copied().flat_map(row::verdict_and_gate_failure_lines) {
         writeln!(out, "- {}", escape_prose(&line))?;
     }
     for row in rows.iter().filter(|row| style.details && row.unjudged.is_none()) {
@@ -161,27 +178,30 @@ fn write_markdown(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Resu
 }
 
 fn rows_worst_first(fleet: &Fleet) -> Vec<&FleetRow> {
-    row::worst_first(fleet)
+    row::row_indexes_worst_first(fleet)
         .into_iter()
         .map(|at| &fleet.rows[at])
         .collect()
 }
 
-/// The sign of a row's verdict, and its class in HTML.
+/// The symbol (such as ✓) for a cluster's verdict in the list of clusters, and the CSS class that colours it.
 fn sign_and_css_class(row: &FleetRow) -> (&'static str, &'static str) {
-    if row::is_ready_but_fails(row) {
+    if row::is_ready_but_fails_gate(row) {
         ("!", "limit")
     } else {
-        (sign_of(row::shown_verdict(row)), row::shown_verdict(row).name())
+        (
+            verdict_symbol(row::verdict_for_sign_and_color(row)),
+            row::verdict_for_sign_and_color(row).name(),
+        )
     }
 }
 
-fn what_is_checked(fleet: &Fleet) -> String {
+fn scope_of_checks_sentence(fleet: &Fleet) -> String {
     sentences::scope_of_check_sentence(fleet.rows.iter().any(|row| row.report.lacks_drain_check))
 }
 
-fn capitalized(head: &str) -> String {
-    let lower = head.to_lowercase();
+fn in_sentence_case(heading: &str) -> String {
+    let lower = heading.to_lowercase();
     let mut chars = lower.chars();
     chars
         .next()
@@ -201,8 +221,11 @@ td.name{overflow-wrap:anywhere;min-width:7rem}}";
 
 /// Writes the clusters as an HTML page that needs no other file and no script.
 fn write_html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
-    let summary = visible(&row::summary(fleet)).into_owned();
-    let (columns, rows) = (Column::of(fleet), rows_worst_first(fleet));
+    let summary = visible(&row::fleet_summary_line(fleet)).into_owned();
+    let (columns, rows) = (
+        ClusterListColumn::needed_for_fleet(fleet),
+        rows_worst_first(fleet),
+    );
     let page = html! {
         (DOCTYPE)
         html lang="en" {
@@ -215,28 +238,28 @@ fn write_html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
             }
             body { main {
                 h1 { (summary) }
-                p { (what_is_checked(fleet)) }
+                p { (scope_of_checks_sentence(fleet)) }
                 div class="wide" tabindex="0" role="region" aria-label="Clusters" { table {
-                    thead { tr { @for column in &columns { th scope="col" { (column.head()) } } } }
+                    thead { tr { @for column in &columns { th scope="col" { (column.heading()) } } } }
                     tbody { @for row in &rows {
                         tr { @for column in &columns {
-                            @let cell = column.cell(row);
-                            @if *column == Column::Verdict {
+                            @let cell = column.cell_text_or_dash(row);
+                            @if *column == ClusterListColumn::Verdict {
                                 @let (sign, class) = sign_and_css_class(row);
                                 td class=(class) { (sign) " " (visible(&cell)) }
-                            } @else if matches!(column, Column::Cluster | Column::BlockingPools) {
+                            } @else if matches!(column, ClusterListColumn::Cluster | ClusterListColumn::BlockingPools) {
                                 td class="name" { (visible(&cell)) }
                             } @else {
                                 td class=[column.is_count().then_some("n")] { (visible(&cell)) }
                             }
                         } }
-                        @if let Some(objection) = row::objection_to_ready(row) {
+                        @if let Some(objection) = row::problem_text_despite_ready_verdict(row) {
                             tr { td class="limit" colspan=(columns.len()) { (visible(&objection)) } }
                         }
                     } }
                 } }
                 h2 { "Verdicts" }
-                ul { @for line in rows.iter().copied().flat_map(row::line_with_gate_lines) { li { (visible(&line)) } } }
+                ul { @for line in rows.iter().copied().flat_map(row::verdict_and_gate_failure_lines) { li { (visible(&line)) } } }
             } }
         }
     };

@@ -7,28 +7,29 @@ use maud::{DOCTYPE, Html, html};
 use sha2::{Digest as _, Sha256};
 
 use super::style;
-use super::tables::{self, anchor};
+use super::tables::{self, section_anchor_id};
 use crate::render::columns::Column;
 use crate::render::escape::visible;
 use crate::render::markup::{self, Span};
-use crate::render::node_rows::Shown;
-use crate::render::sections::{self, Depth, Fact, PlanStep, Section};
+use crate::render::node_rows::ShownNodes;
+use crate::render::sections::{self, DetailLevel, LabelledDetail, PlanStep, Section};
 use crate::render::terminal_style::Paint;
-use crate::render::{Style, sentences, sign_of};
+use crate::render::{Style, sentences, verdict_symbol};
 use crate::report::Judgement;
 
 const SCRIPT: &str = include_str!("page.js");
-/// How many names are shown; the others are folded.
+/// How many names of a list are visible at first. The others are in a collapsed `<details>` element.
 const NAMES: usize = 12;
-/// Marks the place of a step of the plan. Escaped text cannot contain it.
+/// A placeholder in the page's HTML, which is replaced by one step of the plan when the page is written. Escaped text
+/// cannot contain it.
 const STEP: &str = "<!--step-->";
 
 pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-    let shown = Shown::new(report, style);
+    let shown = ShownNodes::selected_by_style(report, style);
     let headline = sentences::headline(report);
-    let mut cluster = sentences::cluster_parts_without_age(report);
-    cluster.extend(sentences::dump_time(report).or_else(|| sentences::read_time(report)));
-    let sections = sections::all_sections(report, &shown, Depth::Page);
+    let mut cluster = sentences::cluster_summary_without_dump_age(report);
+    cluster.extend(sentences::dump_taken_at_text(report).or_else(|| sentences::cluster_read_at_text(report)));
+    let sections = sections::all_sections(report, &shown, DetailLevel::Page);
     let has_instances = !report.control_plane.instances.is_empty();
     let [pools, nodes] = ["Pools", "Nodes"].map(|title| (shown.count > 0).then_some(title));
     let titles = pools.into_iter().chain(sections.iter().map(|it| it.title));
@@ -56,17 +57,17 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
             }
             body {
                 main {
-                    h1 class=(css_class(Paint::of_headline(report))) { (sections::sign(report)) " " (visible(&headline)) }
+                    h1 class=(css_class(Paint::of_headline(report))) { (sections::headline_symbol(report)) " " (visible(&headline)) }
                     p { (sentences::scope_of_check_sentence(report.lacks_drain_check)) }
                     p { (visible(&cluster.join(" · "))) }
                     @for notice in sections::notices_below_headline(report) { p class="note newer" { (visible(&notice)) } }
-                    nav aria-label="Sections" { @for title in titles { (link_to(title)) " " } }
+                    nav aria-label="Sections" { @for title in titles { (link_to_section(title)) " " } }
                     (tables::pools_table(report, &shown))
                     @for it in &sections { (section_html(it, has_checklist)) "\n" }
                     (tables::nodes_table(report, &shown))
                     (tables::control_plane_table(report))
-                    h2 id=(anchor("Source")) { "Source" }
-                    (facts_html(&sections::source_facts(report)))
+                    h2 id=(section_anchor_id("Source")) { "Source" }
+                    (labelled_details_html(&sections::report_origin_details(report)))
                     @for next in sentences::next_command_hints(report, false) { p class="faint" { (next) } }
                 }
                 @if shown.count > 0 {
@@ -112,19 +113,19 @@ const fn css_class(paint: Paint) -> &'static str {
     }
 }
 
-fn link_to(title: &str) -> Html {
-    html! { a href={ "#" (anchor(title)) } { (title) } }
+fn link_to_section(title: &str) -> Html {
+    html! { a href={ "#" (section_anchor_id(title)) } { (title) } }
 }
 
-fn section_html(section: &Section<'_>, has_checklist: bool) -> Html {
+fn section_html(section: &Section<'_>, page_has_checklist: bool) -> Html {
     html! {
-        h2 id=(anchor(section.title)) { (section.title) }
+        h2 id=(section_anchor_id(section.title)) { (section.title) }
         @if !section.summary.is_empty() {
             p class="summary" {
                 @for part in &section.summary {
                     @match part.verdict {
                         Some(verdict) => span class={ "tag " (css_class(Paint::of_verdict(verdict))) } {
-                            (part.text) " " (sign_of(verdict)) " " (visible(&part.reason))
+                            (part.text) " " (verdict_symbol(verdict)) " " (visible(&part.reason))
                         },
                         None => span { (visible(&part.text)) },
                     }
@@ -132,18 +133,18 @@ fn section_html(section: &Section<'_>, has_checklist: bool) -> Html {
                 }
             }
         }
-        (facts_html(&section.facts))
+        (labelled_details_html(&section.facts))
         @for item in &section.items {
             article {
                 h3 {
                     span class={ "tag " (css_class(item.mark.paint())) } { (item.mark.word()) } " " (visible(&item.text))
                     @if let Some(key) = item.key { " " code { (visible(key)) } }
                 }
-                (facts_html(&item.facts))
+                (labelled_details_html(&item.facts))
             }
         }
-        @if !section.steps.is_empty() && has_checklist {
-            p { "Before the first step, go through " (link_to(sections::BEFORE)) "." }
+        @if !section.steps.is_empty() && page_has_checklist {
+            p { "Before the first step, go through " (link_to_section(sections::BEFORE)) "." }
         }
         @if !section.steps.is_empty() { ol class="steps" { @for _ in &section.steps { (Html::from_already_escaped_const(STEP)) "\n" } } }
         @for note in &section.notes {
@@ -159,42 +160,42 @@ fn step_html(step: &PlanStep<'_>) -> Html {
                 div class="line" {
                     b { (visible(&line.subject)) } " " span { (line.versions) } " " span { (visible(&line.why)) }
                 }
-                @if line.pools.len() > 1 { div class="faint" { (folded_names(&line.pools)) } }
+                @if line.pools.len() > 1 { div class="faint" { (collapsible_name_list(&line.pools)) } }
             }
-            (facts_html(&step.facts))
+            (labelled_details_html(&step.facts))
         }
     }
 }
 
-/// The HTML of these facts. Labelled facts become a definition list; the parts of the runbook become headings,
-/// paragraphs and blocks.
-fn facts_html(facts: &[Fact<'_>]) -> Html {
-    let is_labelled = |fact: &Fact<'_>| {
+/// The HTML of the details of a finding, a step or a section. Labelled texts become a definition list. A runbook task
+/// becomes a heading, paragraphs and code blocks.
+fn labelled_details_html(facts: &[LabelledDetail<'_>]) -> Html {
+    let is_labelled = |fact: &LabelledDetail<'_>| {
         !matches!(
             fact,
-            Fact::Subject(..) | Fact::Instruction(..) | Fact::Command("run", _)
+            LabelledDetail::Subject(..) | LabelledDetail::Instruction(..) | LabelledDetail::Command("run", _)
         )
     };
     html! {
         @for run in facts.chunk_by(|one, next| is_labelled(one) == is_labelled(next)) {
             @if is_labelled(&run[0]) {
-                dl { @for it in run { @let (label, content) = fact_label_and_html(it); dt { (label) } dd { (content) } } }
+                dl { @for it in run { @let (label, content) = detail_label_and_html(it); dt { (label) } dd { (content) } } }
             } @else {
-                @for it in run { (fact_label_and_html(it).1) }
+                @for it in run { (detail_label_and_html(it).1) }
             }
         }
     }
 }
 
-/// The label of a fact, and its content.
-fn fact_label_and_html(fact: &Fact<'_>) -> (&'static str, Html) {
+/// The label of a detail, such as "fix" or "source", and its content as HTML.
+fn detail_label_and_html(fact: &LabelledDetail<'_>) -> (&'static str, Html) {
     match fact {
-        Fact::Text(label, text) => (label, html! { (visible(text)) }),
-        Fact::Subject(label, name) => (
+        LabelledDetail::Text(label, text) => (label, html! { (visible(text)) }),
+        LabelledDetail::Subject(label, name) => (
             label,
             html! { h3 class="subject" { (label) " " (visible(name)) } },
         ),
-        Fact::Instruction(label, text) => (
+        LabelledDetail::Instruction(label, text) => (
             label,
             html! {
                 p {
@@ -203,9 +204,9 @@ fn fact_label_and_html(fact: &Fact<'_>) -> (&'static str, Html) {
                 }
             },
         ),
-        Fact::Names(label, list) => (label, folded_names(list)),
-        Fact::Link(label, address) => (label, link_if_url(address)),
-        Fact::Command(label, command) => (
+        LabelledDetail::Names(label, list) => (label, collapsible_name_list(list)),
+        LabelledDetail::Link(label, address) => (label, link_if_url(address)),
+        LabelledDetail::Command(label, command) => (
             label,
             html! { pre { (command.lines().map(visible).collect::<Vec<_>>().join("\n")) } },
         ),
@@ -225,9 +226,9 @@ fn instruction_html(text: &str) -> Html {
     }
 }
 
-/// A complete list of names, in which all but the first ones are folded.
-fn folded_names(names: &[String]) -> Html {
-    let (first, rest) = names.split_at(sentences::count_of_items_to_list(names.len(), NAMES));
+/// A complete list of names, in which all but the first few are in a collapsed `<details>` element.
+fn collapsible_name_list(names: &[String]) -> Html {
+    let (first, rest) = names.split_at(sentences::how_many_items_to_show(names.len(), NAMES));
     html! {
         (visible(&first.join(", ")))
         @if !rest.is_empty() {

@@ -1,6 +1,6 @@
 //! The stylesheet: colours, layout, and labels for the cells of tables whose headings are hidden on a phone.
 
-use super::tables::ids_and_headings;
+use super::tables::table_ids_and_column_headings;
 use crate::report::Judgement;
 
 const CSS: &str = include_str!("page.css");
@@ -36,8 +36,8 @@ pub(super) fn stylesheet(report: &Judgement) -> String {
             .collect::<String>()
     };
     let (light, dark) = (declared(|color| color.1), declared(|color| color.2));
-    let labels = ids_and_headings(report)
-        .map(|(table, headings)| cell_label_rules(table, headings))
+    let labels = table_ids_and_column_headings(report)
+        .map(|(table, headings)| css_rules_for_cell_labels(table, headings))
         .concat();
     format!(
         ":root{{{light}}}\n@media screen and (prefers-color-scheme:dark){{:root{{{dark}}}}}\n{CSS}\
@@ -46,10 +46,12 @@ pub(super) fn stylesheet(report: &Judgement) -> String {
 }
 
 /// The CSS rules that put a label before each cell of a table whose headings are hidden.
-fn cell_label_rules(table: &str, headings: impl IntoIterator<Item = String>) -> String {
+fn css_rules_for_cell_labels(table_id: &str, headings: impl IntoIterator<Item = String>) -> String {
     let rules: Vec<String> = (2..)
         .zip(headings.into_iter().skip(1))
-        .map(|(place, heading)| format!("#{table} td:nth-child({place})::before{{content:\"{heading} \"}}"))
+        .map(|(place, heading)| {
+            format!("#{table_id} td:nth-child({place})::before{{content:\"{heading} \"}}")
+        })
         .collect();
     rules.concat()
 }

@@ -8,139 +8,147 @@ use crate::inventory::version::Minor;
 use crate::report::{self, Half};
 
 output! {
-    /// The control plane.
+    /// The versions and the instances of the control plane components.
     struct ControlPlane {
-        /// The oldest effective apiserver minor.
+        /// The oldest minor version among the kube-apiservers. An emulated version counts in place of the binary's.
         oldest: Option<Text>,
-        /// The newest effective apiserver minor.
+        /// The newest minor version among the kube-apiservers. An emulated version counts in place of the binary's.
         newest: Option<Text>,
-        /// How many apiservers hold a live Lease.
+        /// The number of kube-apiservers that hold a live Lease.
         running: Option<usize>,
-        /// The highest minCompatibility minor reported.
+        /// The highest minimum compatibility version (`--min-compatibility-version`) that a kube-apiserver reports.
         min_compatibility: Option<Text>,
-        /// Its instances.
+        /// The instances of the control plane components that were found.
         instances: Vec<Instance>,
     }
 
-    /// A running component of the control plane.
+    /// One instance of a control plane component.
     struct Instance {
-        /// The component.
+        /// The component that the instance runs, such as `kube-apiserver`.
         component: &'static str,
-        /// Its name.
+        /// The name of the instance.
         name: Text,
-        /// Its node.
+        /// The node on which the instance runs.
         node: Option<Text>,
-        /// Its version as read.
+        /// The version of the instance, as it was read.
         version: Option<Text>,
-        /// Its binary's minor.
+        /// The minor version of the instance's binary.
         minor: Option<Text>,
-        /// The minor it emulates.
+        /// The minor version that the instance emulates.
         emulated_minor: Option<Text>,
-        /// The source of the version.
+        /// Where the instance's version comes from, such as `version` (the `/version` endpoint), `pod` or `serverNode`.
         from: &'static str,
-        /// Its image.
+        /// The container image of the instance.
         image: Option<Text>,
-        /// Whether it is checked against the policy.
+        /// Whether the instance is checked against the policy.
         judged: bool,
     }
 
-    /// A node and what runs on it.
+    /// A node, with the versions and the skew of its kubelet and kube-proxy.
     struct Node {
-        /// Its name.
+        /// The name of the node.
         name: Text,
-        /// Its pool.
+        /// The pool that the node belongs to; null if it has none.
         pool: Option<Text>,
-        /// Its roles.
+        /// The roles of the node.
         roles: Vec<Text>,
-        /// Whether it is Ready; null where it has no such condition.
+        /// Whether the node is Ready; null if it has no Ready condition.
         ready: Option<bool>,
-        /// Whether it is cordoned.
+        /// Whether the node is cordoned.
         cordoned: bool,
-        /// Whether it is a virtual node, which has no kubelet of this cluster.
+        /// Whether the node is virtual: its kubelet does not belong to this cluster.
         r#virtual: bool,
-        /// Whether `--exclude` leaves it out of the check.
+        /// Whether `--exclude` leaves the node out of the check.
         excluded: bool,
-        /// Whether it is a control-plane node whose kubelet moves with its kube-apiserver.
+        /// Whether this is a control plane node whose kubelet is upgraded together with its kube-apiserver.
         bound: bool,
-        /// Its operating system.
+        /// The operating system of the node.
         os: Option<Text>,
-        /// Its zone.
+        /// The zone of the node.
         zone: Option<Text>,
-        /// Whether its kubelet is below the target minor.
+        /// Whether the node's kubelet is older than the target's minor version.
         lagging: bool,
-        /// Its kubelet.
+        /// The version of the node's kubelet.
         kubelet: Kubelet,
-        /// Its kube-proxies.
+        /// The kube-proxy pods on the node.
         kube_proxy: Vec<KubeProxy>,
-        /// How many minors kubelet and kube-proxy are apart.
+        /// How many minor versions the node's kubelet and kube-proxy are apart; with several kube-proxies, the largest
+        /// distance.
         pair_distance: Option<u16>,
         /// The newest minor version of the control plane that supports this node.
         good_until: Option<Text>,
-        /// Whether the control plane is already newer than that.
+        /// Whether the node is too old today: the newest kube-apiserver is already newer than `goodUntil`.
         is_out_today: bool,
-        /// Its state today.
+        /// The node's version skew with the control plane as it is today.
         now: Now,
-        /// A cell for each minor of the path, or of the preview without a target.
+        /// The node's version skew with the control plane at each minor version on the way to the target. Without a target,
+        /// the next minor versions are previewed.
         hops: Vec<HopCell>,
     }
 
-    /// The kubelet of a node.
+    /// The version of a node's kubelet.
     struct Kubelet {
-        /// Its version as read.
+        /// The version that the kubelet reports.
         version: Option<Text>,
-        /// Its minor.
+        /// The minor version of the kubelet.
         minor: Option<Text>,
     }
 
-    /// A kube-proxy on a node.
+    /// A kube-proxy pod on a node.
     struct KubeProxy {
-        /// Its pod.
+        /// The name of the kube-proxy pod.
         pod: Text,
-        /// Its version; null where it is not known.
+        /// The version of kube-proxy; null if it is unknown.
         version: Option<Text>,
-        /// Its minor.
+        /// The minor version of kube-proxy.
         minor: Option<Text>,
-        /// Its image.
+        /// The container image of kube-proxy.
         image: Option<Text>,
     }
 
-    /// A kube-proxy on a node that is not listed.
+    /// A kube-proxy pod whose node is not in the report's `nodes`, or that names no node.
     struct StrayKubeProxy {
-        /// Its pod.
+        /// The name of the kube-proxy pod.
         pod: Text,
-        /// The node in its `spec.nodeName`.
+        /// The node that the pod's `spec.nodeName` names.
         node: Option<Text>,
-        /// Its version; null where it is not known.
+        /// The version of kube-proxy; null if it is unknown.
         version: Option<Text>,
-        /// Its minor.
+        /// The minor version of kube-proxy.
         minor: Option<Text>,
     }
 
-    /// A node today.
+    /// A node's version skew with the control plane as it is today.
     struct Now {
-        /// `ok`, `atLimit`, `behind`, `newer`, `unknown` or `notJudged`.
+        /// Whether the node is within the policy today: `ok`, `atLimit` (too old after the next control plane upgrade),
+        /// `behind` (too old), `newer` (too new), `unknown` or `notJudged` (virtual or excluded).
         #[schemars(extend("enum" = ["ok", "atLimit", "behind", "newer", "unknown", "notJudged"]))]
         state: &'static str,
-        /// How many minors the kubelet is behind the newest apiserver there; null where it was not read.
+        /// How many minor versions the kubelet is behind today's newest kube-apiserver; negative if it is newer, and null if
+        /// that is unknown.
         kubelet: Option<i32>,
-        /// The same for kube-proxy; null if there is none or its version is unknown.
+        /// How many minor versions kube-proxy is behind today's newest kube-apiserver; null if the node has no kube-proxy,
+        /// or its version is unknown.
         kube_proxy: Option<i32>,
-        /// Keys of the findings that cause this state.
+        /// The keys of the findings that cause the node's `state`.
         reasons: Vec<Text>,
     }
 
-    /// A node with all apiservers at one minor.
+    /// A node's version skew if all kube-apiservers ran one given minor version.
     struct HopCell {
-        /// The minor.
+        /// The minor version that all kube-apiservers would run.
         minor: Text,
-        /// `ok`, `atLimit`, `behind`, `newer`, `unknown` or `notJudged`.
+        /// Whether the node would be within the policy at `minor`: `ok`, `atLimit` (too old one minor version later),
+        /// `behind` (too old), `newer` (too new), `unknown` or `notJudged` (virtual or excluded).
         #[schemars(extend("enum" = ["ok", "atLimit", "behind", "newer", "unknown", "notJudged"]))]
         state: &'static str,
-        /// How many minors the kubelet is behind the newest apiserver there; null where it was not read.
+        /// How many minor versions the kubelet would be behind kube-apiservers at `minor`; negative if it is newer, and null
+        /// if that is unknown.
         kubelet: Option<i32>,
-        /// The same for kube-proxy; null if there is none or its version is unknown.
+        /// How many minor versions kube-proxy would be behind kube-apiservers at `minor`; null if the node has no
+        /// kube-proxy, or its version is unknown.
         kube_proxy: Option<i32>,
-        /// Keys of the findings that cause this state.
+        /// The keys of the findings that cause the node's `state`.
         reasons: Vec<Text>,
     }
 }
@@ -193,7 +201,7 @@ impl From<&report::InstanceRow> for Instance {
 }
 
 impl Node {
-    pub(super) fn new(row: &report::NodeRow, columns: &[Minor]) -> Self {
+    pub(super) fn new(row: &report::NodeRow, control_plane_minors: &[Minor]) -> Self {
         let report::NodeRow {
             name,
             pool,
@@ -244,7 +252,7 @@ impl Node {
                 kube_proxy: minors_behind(now.kube_proxy),
                 reasons: now.reasons.to_text(),
             },
-            hops: columns
+            hops: control_plane_minors
                 .iter()
                 .zip(hops.iter())
                 .map(|(minor, hop)| HopCell {
@@ -259,8 +267,8 @@ impl Node {
     }
 }
 
-fn minors_behind(half: Half) -> Option<i32> {
-    match half {
+fn minors_behind(proxy_skew: Half) -> Option<i32> {
+    match proxy_skew {
         Half::Behind(minors) => Some(minors),
         Half::Absent | Half::Unread => None,
     }

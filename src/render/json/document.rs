@@ -28,7 +28,7 @@ pub(in crate::render) fn write(report: &Judgement, out: &mut dyn Write) -> io::R
     escape::write_json(&Document::from(report), out)
 }
 
-/// The schema generated from the output types. It must be equal to the committed one.
+/// The JSON Schema of a report, generated from the output types. It must be equal to the committed [`SCHEMA`].
 pub fn schema() -> schemars::Schema {
     let settings = schemars::generate::SchemaSettings::draft2020_12().for_serialize();
     settings.into_generator().into_root_schema_for::<Document>()
@@ -38,137 +38,141 @@ output! {
     /// The result of checking one cluster against the version skew policy of Kubernetes.
     #[schemars(rename = "SkewReport")]
     struct Document<'a> {
-        /// `kubectl-skew/v1`.
+        /// The version of the report's format: `kubectl-skew/v1`.
         #[schemars(extend("const" = "kubectl-skew/v1"))]
         api_version: &'static str,
-        /// `SkewReport`.
+        /// The kind of this document: `SkewReport`.
         #[schemars(extend("const" = "SkewReport"))]
         kind: &'static str,
         /// The program that wrote the report.
         tool: Tool,
         /// Where the cluster was read from.
         source: Source,
-        /// The policy that was applied.
+        /// The version skew policy that the cluster was checked against.
         policy: Policy,
-        /// The version that `/version` reports.
+        /// The version of the API server, as `/version` reports it.
         server_version: Option<Text>,
-        /// The target: a minor, or a version with a patch.
+        /// The Kubernetes version that the cluster was checked for: a minor version, or a version with a patch.
         target: Option<Text>,
-        /// `blocked`, `unknown` or `ready`.
+        /// The result of the version skew check: `blocked` if a finding is a blocker, else `unknown` if something required
+        /// was not assessed, else `ready`.
         #[schemars(extend("enum" = ["blocked", "unknown", "ready"]))]
         verdict: &'static str,
         /// Whether the verdict is `ready`.
         ready: bool,
-        /// Whether today's state is within the policy; null where that was not assessed.
+        /// Whether the cluster is within the policy today; null if that was not assessed.
         in_policy: Option<bool>,
-        /// Whether a pipeline may continue.
+        /// Whether the check passes, so that a pipeline may continue, and the flags that decide it.
         gate: Gate,
-        /// The report in numbers.
+        /// The verdict in one line, and counts of the nodes and of what was not assessed.
         summary: Summary,
-        /// The nodes by pool; those without one come last.
+        /// The node pools. The entry for the nodes without a pool is last.
         pools: LazyList<'a, Pool>,
-        /// The control plane.
+        /// The versions and the instances of the control plane components.
         control_plane: ControlPlane,
-        /// The local kubectl.
+        /// The version of the local kubectl.
         kubectl: Option<Kubectl>,
-        /// One row for each node: worst first, then by pool, then by name.
+        /// The nodes of the cluster, sorted by worst skew, then by pool, then by name.
         nodes: LazyList<'a, Node>,
-        /// kube-proxies on nodes that are not listed, or that name no node.
+        /// The kube-proxy pods whose node is not in `nodes`, or that name no node.
         stray_kube_proxies: LazyList<'a, StrayKubeProxy>,
-        /// The upgrade path with the nodes as they are today.
+        /// The control plane upgrades on the way to the target, each checked with the nodes as they are today.
         path: LazyList<'a, Hop>,
         /// The plan that reaches the target; null without a target that changes the minor version.
         plan: Option<PlanOut<'a>>,
-        /// The platform that moves the control plane; null where none is detected.
+        /// The platform that upgrades the control plane; null if none is detected.
         platform: Option<Platform>,
-        /// The findings: blockers first, then by key.
+        /// The results of the policy's rules, sorted by key, with blockers first.
         findings: LazyList<'a, FindingOut>,
-        /// What was not assessed: required first.
+        /// What could not be assessed. The entries that the verdict requires are first.
         not_assessed: LazyList<'a, NotAssessed>,
-        /// Kubelets below the target minor.
+        /// The kubelets that are older than the target's minor version.
         lagging_kubelets: LazyList<'a, LaggingKubelet>,
-        /// The assumptions of `--assume`.
+        /// The versions that `--assume` puts in place of the real ones.
         assumed: Vec<Assumed>,
         /// Nodes that `--exclude` leaves out of the check.
         excluded: Vec<Excluded>,
-        /// The waivers of `--accept`.
+        /// The waivers from `--accept`, including those that are not in force.
         accepted: Vec<AcceptedOut>,
-        /// What can stop a step of the plan or do harm, in the order of the steps.
+        /// The problems that can stop a step of the plan or do harm, in the order of the steps.
         risks: Vec<Risk>,
-        /// Drains and k0s controllers that could not be checked.
+        /// The checks of node drains and of k0s controllers that could not be made.
         not_checked: Vec<NotChecked>,
-        /// Why the gate fails: the keys of findings and risks, `not-assessed` for required gaps and drains, and with `--verify`
-        /// `not-done` while something is left. Empty if it passes.
+        /// Why the check fails: the keys of findings and risks, `not-assessed` if required data is missing or a required
+        /// check of drains was not made, and with `--verify` `not-done` while the upgrade is unfinished. Empty if the check
+        /// passes.
         gate_causes: Vec<Text>,
-        /// What is left on the way to the target; null without a target, and for one below the control plane.
+        /// What has yet to reach the target version; null without a target, and for a target below the control plane.
         progress: Option<Progress>,
-        /// The steps for the patch of the target; null if it needs none besides those of `plan`.
+        /// The steps that install the target's patch release; null if it needs no steps besides those of `plan`.
         patch_plan: Option<PatchPlan>,
-        /// What must be true before the first step, as in "Before you start" of the runbook.
+        /// The commands that check what must be true before the first step, as in "Before you start" of the runbook.
         before_you_start: Vec<PlanCommand>,
     }
 
-    /// The program.
+    /// The program that wrote the report.
     struct Tool {
-        /// Its name.
+        /// The name of the program.
         name: &'static str,
-        /// Its version.
+        /// The version of the program.
         version: &'static str,
     }
 
-    /// Where a report comes from.
+    /// The live cluster or the files that a report was made from.
     struct Source {
-        /// `live` or `files`; the built-in example is a file of that name.
+        /// Whether the cluster was read `live` or from `files`. The built-in example counts as a file named `example`.
         #[schemars(extend("enum" = ["live", "files"]))]
         mode: &'static str,
-        /// The kubeconfig context. Null if `--cluster` or `--server` leads to another cluster than the context does.
+        /// The kubeconfig context that was read. Null if `--cluster` or `--server` leads to another cluster than the context
+        /// does.
         context: Option<Text>,
         /// Scheme, host and port of the API server.
         api_server: Option<Text>,
-        /// The inputs.
+        /// The input files, as they were named on the command line.
         files: Vec<Text>,
-        /// The number of inputs that contain no Kubernetes object.
+        /// The number of input files that were skipped because they contain no Kubernetes object.
         skipped: usize,
-        /// When the objects were taken, RFC 3339.
+        /// When the objects were read from the cluster, in RFC 3339 format; null if that is unknown.
         captured_at: Option<Text>,
     }
 
-    /// The policy that was applied.
+    /// The version skew policy that the cluster was checked against.
     struct Policy {
-        /// Its name.
+        /// The name of the policy.
         name: Text,
-        /// Where it is published.
+        /// Where the policy is published.
         source: Text,
-        /// What it was detected from.
+        /// What in the cluster identified the platform whose policy this is; null for the default policy, or one that the
+        /// user named.
         detected_from: Option<Text>,
     }
 
-    /// The platform that moves the control plane.
+    /// The platform that upgrades the control plane.
     struct Platform {
-        /// Its name.
+        /// The name of the platform.
         name: &'static str,
-        /// What it was detected from.
+        /// What in the cluster identified the platform, such as a node label.
         detected_from: Text,
     }
 
-    /// Whether a pipeline may continue.
+    /// Whether the check passes, so that a pipeline may continue, and the flags that decide it.
     struct Gate {
-        /// `blocker`, `warning` or `never`.
+        /// The lowest severity of a finding that fails the check (`--fail-on`): `blocker`, `warning` or `never`.
         #[schemars(extend("enum" = ["blocker", "warning", "never"]))]
         fail_on: &'static str,
-        /// Whether it may pass although a required check was not assessed.
+        /// Whether the check may pass although something required was not assessed (`--allow-incomplete`).
         allow_incomplete: bool,
-        /// Whether it passed.
+        /// Whether the check passed.
         passed: bool,
-        /// The exit code.
+        /// The exit code that the result of the check leads to.
         exit_code: u8,
     }
 
-    /// The local kubectl.
+    /// The version of the local kubectl.
     struct Kubectl {
-        /// Its version as read.
+        /// The version that kubectl reports.
         version: Option<Text>,
-        /// Its minor.
+        /// The minor version of kubectl.
         minor: Option<Text>,
     }
 }
@@ -176,7 +180,10 @@ output! {
 impl<'a> From<&'a Judgement> for Document<'a> {
     fn from(judgement: &'a Judgement) -> Self {
         let flags = &judgement.source.kubectl_flags;
-        let causes: BTreeSet<&str> = judgement.gate_causes().map(report::GateCause::key).collect();
+        let causes: BTreeSet<&str> = judgement
+            .gate_failure_causes()
+            .map(report::GateFailureCause::finding_or_risk_key)
+            .collect();
         let report = &judgement.report;
         let checks = judgement.advice().before().iter().flat_map(Task::commands);
         let warning = sentences::warning_if_nodes_read_from_table(judgement).map(|text| Command {
@@ -239,9 +246,9 @@ impl<'a> From<&'a Judgement> for Document<'a> {
                     version: version.to_text(),
                     minor: minor.map(minor_text),
                 }),
-            nodes: LazyList::of(nodes, |row| Node::new(row, columns)),
-            stray_kube_proxies: LazyList::of(stray_kube_proxies, StrayKubeProxy::from),
-            path: LazyList::of(path, Hop::from),
+            nodes: LazyList::from_slice(nodes, |row| Node::new(row, columns)),
+            stray_kube_proxies: LazyList::from_slice(stray_kube_proxies, StrayKubeProxy::from),
+            path: LazyList::from_slice(path, Hop::from),
             plan: plan
                 .as_ref()
                 .map(|plan| PlanOut::of(plan, &judgement.plan_facts, judgement.advice())),
@@ -249,9 +256,9 @@ impl<'a> From<&'a Judgement> for Document<'a> {
                 name: found.platform.name(),
                 detected_from: sentences::platform_evidence_text(&found.mark).to_text(),
             }),
-            findings: LazyList::of(findings, FindingOut::from),
-            not_assessed: LazyList::of(not_assessed, |gap| NotAssessed::of(gap, report)),
-            lagging_kubelets: LazyList::of(lagging_kubelets, LaggingKubelet::from),
+            findings: LazyList::from_slice(findings, FindingOut::from),
+            not_assessed: LazyList::from_slice(not_assessed, |gap| NotAssessed::of(gap, report)),
+            lagging_kubelets: LazyList::from_slice(lagging_kubelets, LaggingKubelet::from),
             assumed: assumed.iter().map(Assumed::from).collect(),
             excluded: excluded.iter().map(Excluded::from).collect(),
             accepted: report.all_waivers().map(AcceptedOut::from).collect(),
@@ -262,8 +269,8 @@ impl<'a> From<&'a Judgement> for Document<'a> {
                 .map(|it| NotChecked::of(it, flags))
                 .collect(),
             gate_causes: causes.into_iter().map(|key| key.to_owned().to_text()).collect(),
-            progress: Progress::of(judgement),
-            patch_plan: PatchPlan::of(judgement),
+            progress: Progress::toward_target(judgement),
+            patch_plan: PatchPlan::if_patch_steps_are_needed(judgement),
             before_you_start: before.map(|it| PlanCommand::from(&it)).collect(),
         }
     }

@@ -5,115 +5,115 @@ use serde::Serialize;
 
 use super::text::{Text, ToText, minor_text, output};
 use crate::inventory::component::Component;
-use crate::inventory::gap::{Gap, Grant};
+use crate::inventory::gap::{Gap, RbacGrant};
 use crate::render::sentences;
 use crate::report::{self, FindingRow, Report};
 
 output! {
-    /// A result of one rule of the policy.
+    /// What one rule of the version skew policy found in the cluster.
     #[schemars(rename = "Finding")]
     struct FindingOut {
-        /// Its stable key.
+        /// The key that identifies the finding. It is stable, so that waivers and scripts can use it.
         key: Text,
-        /// `blocker`, `warning` or `info`.
+        /// The severity of the finding: `blocker`, `warning` or `info`.
         #[schemars(extend("enum" = ["blocker", "warning", "info"]))]
         severity: &'static str,
-        /// A summary in one line.
+        /// The finding in one line.
         title: Text,
-        /// What was seen, and the limit it breaks.
+        /// The details of the finding: what was seen, and the limit that it breaks.
         detail: Text,
-        /// The component that it is about.
+        /// The component that the finding is about.
         component: Option<&'static str>,
-        /// The affected nodes.
+        /// The names of the nodes that the finding affects.
         nodes: Vec<Text>,
-        /// The pools of those nodes.
+        /// The pools of the nodes that the finding affects.
         pools: Vec<Text>,
-        /// The affected versions.
+        /// The versions that the affected components report.
         versions: Vec<Text>,
-        /// The number of minor versions that the broken limit allows; null if no such limit is broken.
+        /// How many minor versions of skew the broken limit allows; null if the finding breaks no such limit.
         limit: Option<u16>,
-        /// The number of minor versions that the upstream policy allows.
+        /// How many minor versions of skew the upstream Kubernetes policy allows, if the finding breaks a limit.
         upstream_limit: Option<u16>,
-        /// The numbers of the plan's steps that fix it.
+        /// The numbers of the plan's steps that fix the finding.
         steps: Vec<usize>,
-        /// What to do.
+        /// What to do about the finding.
         remediation: Text,
-        /// Links to the policy.
+        /// Links to the policy on which the finding is based.
         citations: Vec<Text>,
     }
 
-    /// Something that was not assessed.
+    /// A part of the version skew check that could not be made, for example because data could not be read.
     struct NotAssessed {
-        /// `versions` or `target`.
+        /// What could not be assessed: the `versions` of components, or the `target`.
         #[schemars(extend("enum" = ["versions", "target"]))]
         capability: &'static str,
-        /// Why it was not assessed.
+        /// Why this part of the check could not be made.
         reason: Text,
-        /// Whether the verdict is unknown because of it.
+        /// Whether the verdict requires this part of the check, and cannot be `ready` without it.
         required: bool,
-        /// Whether a part of it was assessed.
+        /// Whether the check was still made in part.
         partial: bool,
-        /// Kinds of objects not read at all.
+        /// The kinds of objects that were not read at all.
         skipped: Vec<&'static str>,
-        /// The affected objects.
+        /// The names of the objects that could not be assessed.
         objects: Vec<Text>,
         /// The number of affected objects that `objects` does not list.
         more_objects: usize,
-        /// The command to check it by hand.
+        /// The command with which to check by hand what was not assessed.
         verify: Option<Text>,
-        /// The permission that is missing.
+        /// The permission that was missing to read the data.
         grant: Option<GrantOut>,
     }
 
-    /// The RBAC rule that grants a read.
+    /// The RBAC rule that would allow a refused read.
     #[schemars(rename = "Grant")]
     struct GrantOut {
-        /// The API group; empty for the core group.
+        /// The API group of the resource; empty for the core group.
         api_group: &'static str,
-        /// The resource.
+        /// The resource that the rule allows to be read.
         resource: &'static str,
-        /// The verbs.
+        /// The verbs that the rule allows.
         verbs: Vec<&'static str>,
-        /// The namespace; null for the whole cluster.
+        /// The namespace in which the rule is needed; null for the whole cluster.
         namespace: Option<Text>,
         /// The user whose request was refused.
         user: Option<Text>,
-        /// Commands that grant it.
+        /// The kubectl commands that grant this permission.
         command: Text,
     }
 
-    /// A kubelet below the target minor.
+    /// A kubelet that is older than the target's minor version.
     struct LaggingKubelet {
-        /// Its node.
+        /// The node on which the kubelet runs.
         node: Text,
-        /// Its version as read.
+        /// The version that the kubelet reports.
         version: Text,
     }
 
-    /// An assumption of `--assume`.
+    /// A minor version that `--assume` puts in place of the real one.
     struct Assumed {
-        /// The selector, as it was typed.
+        /// The selector of `--assume`, as it was typed.
         selector: Text,
         /// The assumed minor version.
         minor: Text,
-        /// The nodes that it matched.
+        /// The nodes that the selector matched.
         nodes: Vec<Text>,
     }
 
-    /// A waiver: an accepted finding.
+    /// A waiver from `--accept`, which accepts a finding or a risk.
     #[schemars(rename = "Accepted")]
     struct AcceptedOut {
-        /// The key of the accepted finding or rule.
+        /// The key of the finding, rule or risk that the waiver accepts.
         key: Text,
         /// The nodes that the waiver covers. If it is not in force, the nodes that it lists.
         nodes: Vec<Text>,
-        /// The disruption budgets that it covers in place of nodes, as they were written.
+        /// The PodDisruptionBudgets that the waiver covers in place of nodes, as written in the file.
         budgets: Vec<Text>,
         /// The last day on which the waiver applies, as written in the file.
         until: Option<Text>,
-        /// Why it is accepted.
+        /// The reason that the waiver gives for accepting the problem.
         reason: Option<Text>,
-        /// Who accepts it.
+        /// Who accepts the problem, as the waiver states it.
         by: Option<Text>,
         /// `accepted` if the waiver is in force; otherwise the reason why it is not.
         #[schemars(extend("enum" = ["accepted", "expired", "undated", "wrongDate", "unknownKey", "notAcceptable", "unmatched"]))]
@@ -122,9 +122,9 @@ output! {
 
     /// Nodes that `--exclude` leaves out of the check.
     struct Excluded {
-        /// The selector, as it was typed.
+        /// The selector of `--exclude`, as it was typed.
         selector: Text,
-        /// The nodes that it matched.
+        /// The nodes that the selector matched.
         nodes: Vec<Text>,
     }
 }
@@ -191,9 +191,9 @@ impl NotAssessed {
     }
 }
 
-impl From<&Grant> for GrantOut {
-    fn from(grant: &Grant) -> Self {
-        let Grant {
+impl From<&RbacGrant> for GrantOut {
+    fn from(grant: &RbacGrant) -> Self {
+        let RbacGrant {
             group,
             resource,
             namespace,

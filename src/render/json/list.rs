@@ -10,49 +10,49 @@ use crate::report::Verdict;
 use crate::report::fleet::{Fleet, FleetRow};
 
 output! {
-    /// The reports of many clusters.
+    /// The results of checking several clusters against the version skew policy of Kubernetes.
     #[schemars(rename = "SkewReportList")]
     struct List<'a> {
-        /// `kubectl-skew/v1`.
+        /// The version of the document's format: `kubectl-skew/v1`.
         #[schemars(extend("const" = "kubectl-skew/v1"))]
         api_version: &'static str,
-        /// `SkewReportList`.
+        /// The kind of this document: `SkewReportList`.
         #[schemars(extend("const" = "SkewReportList"))]
         kind: &'static str,
-        /// 0, or 2 if a cluster fails its gate or could not be checked.
+        /// The exit code of the run: 0, or 2 if a cluster fails the check or could not be checked.
         exit_code: u8,
-        /// How many clusters have which verdict.
+        /// The number of clusters with each verdict.
         summary: ListSummary,
         /// The names and the state of each cluster, in the order of `items`.
         clusters: Vec<Member>,
-        /// The reports, each the same as for that cluster alone.
+        /// The report of each cluster, the same as if that cluster were checked alone.
         #[schemars(schema_with = "reports_schema")]
         items: LazyList<'a, Document<'a>>,
     }
 
-    /// Clusters by verdict.
+    /// The number of clusters with each verdict.
     struct ListSummary {
-        /// The number of clusters.
+        /// The number of all clusters in the list.
         clusters: usize,
-        /// Blocked for the target.
+        /// The number of clusters whose verdict for the target is `blocked`; 0 without a target.
         blocked: usize,
-        /// Unknown.
+        /// The number of clusters whose verdict for the target is `unknown`; 0 without a target.
         unknown: usize,
-        /// Ready for the target; 0 without a target.
+        /// The number of clusters whose verdict for the target is `ready`; 0 without a target.
         ready: usize,
-        /// At the target already.
+        /// The number of clusters that already run the target.
         done: usize,
-        /// Clusters that could not be read.
+        /// The number of clusters that could not be read.
         not_judged: usize,
     }
 
-    /// One cluster.
+    /// The names and the state of one cluster in the list.
     struct Member {
-        /// The context that was read, or the dump.
+        /// The name of the cluster: the kubeconfig context or the dump that was read.
         name: Text,
-        /// All contexts that point to this cluster, or the dump.
+        /// All kubeconfig contexts that point to this cluster, or the name of the dump.
         names: Vec<Text>,
-        /// Whether it already runs the target, so that only its current state was checked.
+        /// Whether the cluster already runs the target, so that only its current state was checked.
         done: bool,
         /// Whether the cluster could be read.
         judged: bool,
@@ -64,10 +64,10 @@ fn reports_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
     schemars::json_schema!({"type": "array", "items": {"$ref": "schema.json"}})
 }
 
-/// The committed schema of the list.
+/// The committed JSON Schema of the document that lists the reports of several clusters.
 pub const LIST_SCHEMA: &str = include_str!("../list.schema.json");
 
-/// The schema generated from the output types. It must be equal to the committed one.
+/// The JSON Schema of a list of reports, generated from the output types. It must be equal to [`LIST_SCHEMA`].
 pub fn list_schema() -> schemars::Schema {
     let settings = schemars::generate::SchemaSettings::draft2020_12().for_serialize();
     settings.into_generator().into_root_schema_for::<List>()
@@ -99,13 +99,13 @@ pub(in crate::render) fn list_document(fleet: &Fleet) -> List<'_> {
         exit_code: *exit_code,
         summary: ListSummary {
             clusters: rows.len(),
-            blocked: fleet.count(Verdict::Blocked),
-            unknown: fleet.count(Verdict::Unknown),
-            ready: fleet.count(Verdict::Ready),
+            blocked: fleet.count_clusters_with_verdict(Verdict::Blocked),
+            unknown: fleet.count_clusters_with_verdict(Verdict::Unknown),
+            ready: fleet.count_clusters_with_verdict(Verdict::Ready),
             done: count(|row| row.is_done),
             not_judged: count(|row| row.unjudged.is_some()),
         },
         clusters: rows.iter().map(Member::from).collect(),
-        items: LazyList::of(rows, |row| Document::from(&row.report)),
+        items: LazyList::from_slice(rows, |row| Document::from(&row.report)),
     }
 }

@@ -10,70 +10,76 @@ use crate::render::{advice, sentences};
 use crate::report::Judgement;
 
 output! {
-    /// The steps that install the patch of the target where its minor version runs already.
+    /// The steps that install the target's patch release on components that already run its minor version.
     struct PatchPlan {
-        /// The steps, in order. They follow those of `plan`.
+        /// The steps of the patch upgrade, in order. They follow those of `plan`.
         steps: Vec<PatchStep>,
-        /// Nodes that stay below the patch, because the goal does not include them.
+        /// The nodes that stay below the target's patch release, because the requested upgrade does not include them.
         optional: Vec<Text>,
     }
 
     /// One step of a patch upgrade.
     struct PatchStep {
-        /// Its number, which continues those of `plan`.
+        /// The number of the step. The numbers continue after the last step of `plan`.
         number: usize,
         /// What the step upgrades.
         #[schemars(extend("enum" = ["controlPlane", "kubeProxy", "kubelets"]))]
         kind: &'static str,
-        /// The oldest version before the step.
+        /// The oldest version that the step upgrades.
         from: Text,
-        /// The target as it was typed.
+        /// The version after the step: the target as it was typed.
         to: Text,
-        /// The nodes of the step, in upgrade order. For `controlPlane`, the nodes that are upgraded together with it.
+        /// The nodes that the step upgrades, in order. For `controlPlane`, the nodes that are upgraded together with the
+        /// control plane.
         nodes: Vec<Text>,
-        /// Their pools, in that order.
+        /// The pools of the step's nodes, in the order of those nodes.
         pools: Vec<PatchPool>,
-        /// Whether nodes are drained first.
+        /// Whether the step drains nodes before it upgrades them.
         drain: bool,
-        /// Notes about it.
+        /// Notes on the step for the operator.
         notes: Vec<Text>,
-        /// The commands that carry it out.
+        /// The commands that carry out the step.
         commands: Vec<PlanCommand>,
     }
 
     /// The nodes of one pool in a step of a patch upgrade.
     struct PatchPool {
-        /// The pool; null for the nodes outside of pools.
+        /// The name of the pool; null for the nodes without a pool.
         name: Option<Text>,
-        /// How many of its nodes the step moves.
+        /// The number of the pool's nodes that the step upgrades.
         nodes: usize,
-        /// How many of its nodes are checked.
+        /// The total number of the pool's nodes that are checked against the policy.
         of: usize,
     }
 }
 
 impl PatchPlan {
-    pub(super) fn of(judgement: &Judgement) -> Option<Self> {
+    pub(super) fn if_patch_steps_are_needed(judgement: &Judgement) -> Option<Self> {
         let whole = judgement.patched.as_ref()?;
         let planned = judgement.plan.as_ref().map_or(0, |plan| plan.steps.len());
         let steps = whole.steps[planned..].iter();
         Some(Self {
-            steps: steps.filter_map(|step| PatchStep::of(step, judgement)).collect(),
+            steps: steps
+                .filter_map(|step| PatchStep::if_step_only_installs_patch(step, judgement))
+                .collect(),
             optional: whole.optional.to_text(),
         })
     }
 }
 
 impl PatchStep {
-    fn of(step: &Step, judgement: &Judgement) -> Option<Self> {
+    fn if_step_only_installs_patch(step: &Step, judgement: &Judgement) -> Option<Self> {
         let own = judgement.advice().step(step.number)?;
-        let patch = own.patch()?;
+        let patch = own.range_if_patch_only()?;
         let pools = step.pools.iter().map(|pool| PatchPool {
             name: pool.name.to_text(),
             nodes: pool.nodes,
             of: pool.of,
         });
-        let notes = step.notes.iter().map(|note| sentences::note(note, usize::MAX));
+        let notes = step
+            .notes
+            .iter()
+            .map(|note| sentences::step_note_text(note, usize::MAX));
         let replaced = own
             .replaced()
             .map(|nodes| advice::replaced_nodes_note(nodes, usize::MAX));

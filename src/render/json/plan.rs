@@ -14,23 +14,23 @@ use crate::render::{advice, sentences};
 use crate::report;
 
 output! {
-    /// One control plane upgrade on the path. With --rollback there is only one, and `to` is one minor version below
-    /// `from`.
+    /// One control plane upgrade on the way to the target. With `--rollback` there is only one, and `to` is one minor
+    /// version below `from`.
     struct Hop {
-        /// The minor version before it.
+        /// The minor version of the control plane before this upgrade.
         from: Text,
-        /// The minor version after it.
+        /// The minor version of the control plane after this upgrade.
         to: Text,
         /// The verdict with `to` as the target, if no node is upgraded.
         #[schemars(extend("enum" = ["blocked", "unknown", "ready"]))]
         verdict: &'static str,
-        /// Keys of the findings that are new at this minor version.
+        /// The keys of the findings that first appear with this control plane upgrade.
         added: Vec<Text>,
-        /// Keys of the findings that no longer apply.
+        /// The keys of the findings that no longer apply after this control plane upgrade.
         resolved: Vec<Text>,
-        /// How many findings are carried over.
+        /// The number of earlier findings that still apply after this control plane upgrade.
         carried: usize,
-        /// Nodes that must be upgraded first.
+        /// The nodes whose kubelet or kube-proxy must be upgraded before the control plane reaches `to`.
         move_first: Vec<Text>,
     }
 
@@ -38,7 +38,7 @@ output! {
     /// `from` is above `to`: first the nodes, then the controller-managers and schedulers, then the kube-apiservers.
     #[schemars(rename = "Plan")]
     struct PlanOut<'a> {
-        /// The steps, in order.
+        /// The steps of the plan, in the order in which to carry them out.
         steps: LazyList<'a, PlanStep>,
         /// The number of control plane upgrades, one for each minor version.
         hops: usize,
@@ -46,27 +46,27 @@ output! {
         windows: usize,
         /// The number of node upgrades. A node that is upgraded twice counts twice.
         node_rolls: usize,
-        /// How many kube-proxy workloads are updated.
+        /// The number of updates of kube-proxy workloads, such as DaemonSets.
         kube_proxy_updates: usize,
         /// Nodes that no step takes to the target. They keep older, supported versions, unless the platform upgrades them.
         optional: Vec<Text>,
-        /// Nodes that could not be planned for.
+        /// The nodes that the plan leaves out, because the version of their kubelet or kube-proxy could not be read.
         unplanned: Vec<Text>,
-        /// What no step can fix.
+        /// What is still out of policy after the plan, because no step can fix it.
         remaining: Vec<PlanRemaining>,
-        /// Why the plan ends before the target.
+        /// Why the plan ends before the target; null if it reaches the target.
         obstacle: Option<PlanObstacle>,
-        /// Whether no plan with these options needs less work.
+        /// Whether it is proved that no plan with the same options needs less work.
         proved: bool,
         /// If `proved` is false: the number of node upgrades that every plan needs at least.
         lower_bound: Option<usize>,
-        /// The cost of the fewest node upgrades, of --node-step one, and of --finish-nodes.
+        /// The cost of each planning strategy: the fewest node upgrades, `--node-step one`, and `--finish-nodes`.
         alternatives: Vec<PlanAlternative>,
-        /// Whether every node and kube-proxy is brought to the target.
+        /// Whether the plan upgrades every node and kube-proxy to the target.
         finish_nodes: bool,
-        /// Whether all nodes of a pool are upgraded together.
+        /// Whether the plan upgrades all nodes of a pool together.
         whole_pools: bool,
-        /// Whether every control plane upgrade is followed by all nodes and kube-proxies.
+        /// Whether the plan upgrades all nodes and kube-proxies after every control plane upgrade.
         lockstep: bool,
         /// Nodes that the platform upgrades by itself with each control plane upgrade. `nodeRolls` does not count these
         /// upgrades.
@@ -75,9 +75,9 @@ output! {
 
     /// One step of the plan.
     struct PlanStep {
-        /// Its number in the plan, from 1.
+        /// The number of the step in the plan, from 1.
         number: usize,
-        /// Its maintenance window, from 1.
+        /// The number of the step's maintenance window, from 1; null if it is in none, like a step of the control plane.
         window: Option<usize>,
         /// What the step upgrades. `hop` is a control plane upgrade by one minor version.
         #[schemars(extend("enum" = ["hop", "kubelets", "kubeProxy", "controlPlane", "emulation"]))]
@@ -90,83 +90,84 @@ output! {
         /// The nodes of the step, in upgrade order. For `hop`, the nodes that are upgraded together with the control
         /// plane.
         nodes: Vec<Text>,
-        /// Their pools, in that order.
+        /// The pools of the step's nodes, in the order of those nodes.
         pools: Vec<PlanPool>,
         /// Nodes whose kube-proxy is upgraded in this step.
         kube_proxy_of: Vec<Text>,
-        /// The component, if the step upgrades only one.
+        /// The component that the step upgrades, if that is neither the whole control plane nor the kubelet.
         component: Option<&'static str>,
-        /// The kube-proxy workload that is updated, by a command of its own or by the platform.
+        /// The kube-proxy workload that the step updates, by a command of its own or through the platform.
         workload: Option<Text>,
-        /// Whether nodes are drained first.
+        /// Whether the step drains nodes before it upgrades them, or the platform may do so.
         drain: bool,
-        /// Why it is needed.
+        /// Why the step is needed.
         reason: StepReason,
-        /// Notes about it.
+        /// Notes on the step for the operator.
         notes: Vec<Text>,
-        /// The commands that carry it out.
+        /// The commands that carry out the step.
         commands: Vec<PlanCommand>,
-        /// For `hop`: the cost of a rollback at the end of the maintenance window that follows.
+        /// For a step of kind `hop`: the cost of rolling it back at the end of the maintenance window that follows.
         going_back: Option<PlanGoingBack>,
     }
 
-    /// The nodes of one pool in a step.
+    /// The nodes of one pool in a step of the plan.
     struct PlanPool {
-        /// The pool; null for the nodes outside of pools.
+        /// The name of the pool; null for the nodes without a pool.
         name: Option<Text>,
-        /// How many of its nodes the step moves.
+        /// The number of the pool's nodes that the step upgrades or downgrades.
         nodes: usize,
-        /// How many of its nodes are checked.
+        /// The total number of the pool's nodes that are checked against the policy.
         of: usize,
-        /// The lowest minor that moves in this pool; with --rollback the highest.
+        /// The lowest minor version that the step upgrades in this pool; with `--rollback` the highest that it downgrades.
         from: Text,
         /// The minor version of the control plane before which this pool must be upgraded; null if no control plane
         /// upgrade depends on it.
         needed_before: Option<Text>,
     }
 
-    /// A command.
+    /// A shell command for the operator, with its documentation.
     struct PlanCommand {
-        /// The line, for a shell.
+        /// The command line to run in a shell.
         run: Text,
-        /// Where it is documented.
+        /// Where the command is documented.
         source: &'static str,
     }
 
     /// The cost of rolling back a control plane upgrade.
     struct PlanGoingBack {
-        /// The number of nodes to downgrade first; null if minCompatibility forbids a rollback.
+        /// The number of nodes to downgrade before the rollback; null if `minCompatibility` forbids a rollback.
         node_rolls: Option<usize>,
-        /// The number of kube-proxy workloads to downgrade first; null if minCompatibility forbids a rollback.
+        /// The number of kube-proxy workloads to downgrade before the rollback; null if `minCompatibility` forbids a
+        /// rollback.
         kube_proxy_updates: Option<usize>,
-        /// The minCompatibility that forbids it.
+        /// The minimum compatibility version of a kube-apiserver that forbids the rollback; null if none does.
         min_compatibility: Option<Text>,
-        /// Whether the platform has no way back from this step, whatever the skew policy would allow.
+        /// Whether the platform cannot roll back this step, whatever the skew policy would allow.
         is_final: bool,
-        /// The same as a sentence.
+        /// Whether and at what cost the step can be rolled back, in words.
         text: Text,
     }
 
     /// Why a step is needed.
     struct StepReason {
-        /// The kind of reason.
+        /// The kind of reason for which the step is needed.
         #[schemars(extend("enum" = ["target", "finishHop", "beforeHop", "mendToday", "makesWay", "rollout", "finishNodes", "rollback", "beforeRollback"]))]
         kind: &'static str,
-        /// The rule that is, or would be, broken.
+        /// The key of the rule that is broken today, or would be broken without the step.
         rule: Option<Text>,
         /// The target, or the minor version of the control plane upgrade that needs this step.
         minor: Option<Text>,
         /// The number of the later step that needs this one.
         step: Option<usize>,
-        /// The same as a sentence.
+        /// Why the step is needed, in words.
         text: Text,
     }
 
     /// Something out of policy that no step can fix.
     struct PlanRemaining {
-        /// The node, the pod without a node, or the instance.
+        /// The name of what stays out of policy: a node, a pod without a node, or a control plane instance.
         object: Text,
-        /// The rule that it breaks.
+        /// The key of the rule that `object` breaks.
         rule: Text,
     }
 
@@ -174,22 +175,23 @@ output! {
     struct PlanObstacle {
         /// The minor version that the control plane cannot reach within the policy.
         hop: Option<Text>,
-        /// The node, pod or instance that blocks it.
+        /// The node, pod or control plane instance that keeps the control plane from going further.
         node: Option<Text>,
-        /// The rule that it would break.
+        /// The key of the rule that going further would break.
         rule: Option<Text>,
-        /// The obstacle as a sentence.
+        /// Why the plan ends before the target, in words.
         detail: Text,
     }
 
     /// A planning strategy and its cost.
     struct PlanAlternative {
-        /// The strategy.
+        /// The planning strategy: `least` (the fewest node upgrades), `nodeStepOne` (one minor version in each node upgrade)
+        /// or `finishNodes` (every node ends at the target).
         #[schemars(extend("enum" = ["least", "nodeStepOne", "finishNodes"]))]
         way: &'static str,
-        /// The number of maintenance windows.
+        /// The number of maintenance windows that this strategy needs.
         windows: usize,
-        /// The number of node upgrades.
+        /// The number of node upgrades that this strategy needs.
         node_rolls: usize,
     }
 }
@@ -293,7 +295,7 @@ impl PlanStep {
             reason: reason.into(),
             notes: notes
                 .iter()
-                .map(|note| sentences::note(note, usize::MAX).to_text())
+                .map(|note| sentences::step_note_text(note, usize::MAX).to_text())
                 .chain(
                     advice
                         .replaced()
@@ -331,8 +333,8 @@ impl From<&Command> for PlanCommand {
 }
 
 impl PlanGoingBack {
-    fn of(going_back: &GoingBack, step: &Step, advice: &StepAdvice) -> Self {
-        let (node_rolls, kube_proxy_updates, min_compatibility) = match going_back {
+    fn of(rollback_cost: &GoingBack, step: &Step, advice: &StepAdvice) -> Self {
+        let (node_rolls, kube_proxy_updates, min_compatibility) = match rollback_cost {
             GoingBack::Possible {
                 node_rolls,
                 kube_proxy_updates,
@@ -346,7 +348,7 @@ impl PlanGoingBack {
             kube_proxy_updates,
             min_compatibility,
             is_final: advice.is_final(),
-            text: Text(advice::rollback_cost(step, advice).unwrap_or_default()),
+            text: Text(advice::rollback_cost_phrase(step, advice).unwrap_or_default()),
         }
     }
 }
@@ -366,7 +368,7 @@ impl From<&Reason> for StepReason {
         };
         Self {
             kind,
-            rule: rule.map(rule_text),
+            rule: rule.map(rule_key_text),
             minor: minor.map(minor_text),
             step,
             text: sentences::step_reason_text(reason).to_text(),
@@ -379,7 +381,7 @@ impl From<&Remaining> for PlanRemaining {
         let Remaining { object, rule } = remaining;
         Self {
             object: object.to_text(),
-            rule: rule_text(rule),
+            rule: rule_key_text(rule),
         }
     }
 }
@@ -395,7 +397,7 @@ impl From<&Obstacle> for PlanObstacle {
         Self {
             hop: hop.map(minor_text),
             node: object.to_text(),
-            rule: rule.map(rule_text),
+            rule: rule.map(rule_key_text),
             detail: sentences::why_plan_stops(cause, object.as_deref()).to_text(),
         }
     }
@@ -416,6 +418,6 @@ impl From<&Alternative> for PlanAlternative {
     }
 }
 
-fn rule_text(rule: &'static Rule) -> Text {
+fn rule_key_text(rule: &'static Rule) -> Text {
     rule.key().to_owned().to_text()
 }

@@ -11,64 +11,66 @@ use crate::render::sentences;
 use crate::report::{self, Judgement, PoolRow};
 
 output! {
-    /// The report in numbers.
+    /// The verdict in one line, and counts of the nodes and of what was not assessed.
     struct Summary {
-        /// The verdict line.
+        /// The verdict of the report in one line.
         text: Text,
-        /// All nodes listed.
+        /// The number of nodes in the report, including virtual and excluded ones.
         nodes: usize,
         /// The number of nodes that are checked against the policy.
         judged: usize,
-        /// Nodes out of policy today.
+        /// The number of nodes that are out of policy today.
         out_today: usize,
-        /// Nodes whose kubelet must be upgraded before the control plane reaches the target.
+        /// The number of nodes whose kubelet must be upgraded before the control plane reaches the target.
         move_first: usize,
-        /// Nodes on which only kube-proxy must be upgraded first.
+        /// The number of nodes whose kube-proxy, but not whose kubelet, must be upgraded before the control plane reaches
+        /// the target.
         move_first_proxy_only: usize,
-        /// How many gaps `notAssessed` has.
+        /// The number of entries in the report's `notAssessed`.
         not_assessed: usize,
     }
 
-    /// The nodes of one pool.
+    /// A node pool, with the counts, versions and skew of its nodes.
     struct Pool {
-        /// Its name; null for the nodes without a pool.
+        /// The name of the pool; null for the nodes without a pool.
         name: Option<Text>,
-        /// Its nodes.
+        /// The number of nodes in the pool.
         nodes: usize,
-        /// The number of nodes that are checked against the policy.
+        /// The number of the pool's nodes that are checked against the policy.
         judged: usize,
-        /// The number of nodes that are Ready.
+        /// The number of the pool's nodes that are Ready.
         ready: usize,
-        /// The number of nodes that are cordoned.
+        /// The number of the pool's nodes that are cordoned.
         cordoned: usize,
-        /// Its checked nodes by the minor version of the kubelet.
+        /// How many of the pool's checked nodes run each minor version of the kubelet.
         kubelets: Vec<AtMinor>,
-        /// Its checked nodes by the minor version of kube-proxy.
+        /// How many kube-proxy pods on the pool's checked nodes run each minor version.
         kube_proxies: Vec<AtMinor>,
-        /// The worst state of its nodes today.
+        /// The worst skew state among the pool's nodes today.
         #[schemars(extend("enum" = ["ok", "atLimit", "behind", "newer", "unknown", "notJudged"]))]
         now: &'static str,
-        /// The worst state of its nodes at each minor of the path, or of the preview without a target.
+        /// The worst skew state among the pool's nodes with the control plane at each minor version on the way to the
+        /// target. Without a target, the next minor versions are previewed.
         hops: Vec<PoolCell>,
-        /// The newest minor version of the control plane that supports all of its nodes; null if that is unknown.
+        /// The newest minor version of the control plane that supports all nodes of the pool; null if that is unknown.
         good_until: Option<Text>,
-        /// The numbers of the plan's steps that move its nodes.
+        /// The numbers of the plan's steps that upgrade or downgrade the pool's nodes.
         steps: Vec<usize>,
     }
 
-    /// How many nodes run one minor.
+    /// How many kubelets or kube-proxies of a pool run one minor version.
     struct AtMinor {
-        /// The minor; null where it was not read.
+        /// The minor version that they run; null counts those whose version could not be read.
         minor: Option<Text>,
-        /// The number of nodes.
+        /// The number of kubelets or kube-proxy pods that run `minor`.
         nodes: usize,
     }
 
-    /// A pool with all apiservers at one minor.
+    /// A pool's version skew if all kube-apiservers ran one given minor version.
     struct PoolCell {
-        /// The minor.
+        /// The minor version that all kube-apiservers would run.
         minor: Text,
-        /// The worst state of its nodes.
+        /// The worst skew state among the pool's nodes with the control plane at `minor`.
         #[schemars(extend("enum" = ["ok", "atLimit", "behind", "newer", "unknown", "notJudged"]))]
         state: &'static str,
     }
@@ -85,7 +87,7 @@ impl Summary {
             not_assessed,
         } = report.summary();
         Self {
-            text: sentences::json_summary(report).to_text(),
+            text: sentences::summary_text_for_json(report).to_text(),
             nodes,
             judged,
             out_today,
@@ -97,7 +99,7 @@ impl Summary {
 }
 
 impl Pool {
-    pub(super) fn new(pool: &PoolRow, columns: &[Minor]) -> Self {
+    pub(super) fn new(pool: &PoolRow, control_plane_minors: &[Minor]) -> Self {
         let PoolRow {
             name,
             nodes,
@@ -122,7 +124,7 @@ impl Pool {
             kubelets: node_counts_by_minor(kubelets),
             kube_proxies: node_counts_by_minor(kube_proxies),
             now: now.name(),
-            hops: columns
+            hops: control_plane_minors
                 .iter()
                 .zip(hops)
                 .map(|(minor, state)| PoolCell {

@@ -9,27 +9,28 @@ use crate::report::Judgement;
 output! {
     /// How far the cluster is from the target.
     struct Progress {
-        /// The target as it was typed, with `next` and `+N` resolved.
+        /// The target version as it was typed, with `next` and `+N` resolved.
         goal: Text,
-        /// Whether nothing is left, and everything required was read. It is about versions: see also `risks`.
+        /// Whether nothing is left to upgrade, and all required data was read. This is only about versions: see also
+        /// `risks`.
         done: bool,
-        /// What has not reached the goal, and what is out of policy and can be fixed.
+        /// The components that have not reached the target, and those that are out of policy and can be fixed.
         left: Vec<Left>,
     }
 
-    /// A component at one version.
+    /// A component that still needs a version change, with one of the versions that it runs.
     struct Left {
-        /// Its name.
+        /// The name of the component, such as `kubelet`.
         component: &'static str,
-        /// The nodes on which it runs that version; empty if they are not known.
+        /// The nodes on which the component runs `version`; empty if they are not known.
         nodes: Vec<Text>,
-        /// The version as read, or the emulated minor version if that is what is left.
+        /// The version that the component reports, or the minor version that it emulates if that is what has yet to change.
         version: Text,
     }
 }
 
 impl Progress {
-    pub(super) fn of(judgement: &Judgement) -> Option<Self> {
+    pub(super) fn toward_target(judgement: &Judgement) -> Option<Self> {
         let rest = judgement.rest.as_ref()?;
         let left = rest.left.iter().map(|(lag, nodes)| Left {
             component: lag.component.name(),

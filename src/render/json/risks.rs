@@ -10,33 +10,34 @@ use crate::risks;
 output! {
     /// Something in the cluster that can stop a step or do harm. It changes neither the plan nor the verdict.
     struct Risk {
-        /// Its kind, such as `node-image/last-minor`. Several risks may have the same key.
+        /// The kind of risk, such as `node-image/last-minor`. Several risks may have the same key.
         key: &'static str,
-        /// What was seen.
+        /// One line that says what the risk is, and on which nodes it was seen.
         title: Text,
-        /// What to do before the step, or in its place.
+        /// What to do about the risk, before the step that it concerns or instead of that step.
         remediation: Text,
-        /// The affected nodes.
+        /// The names of the nodes that the risk affects.
         nodes: Vec<Text>,
-        /// Their pools.
+        /// The pools of the nodes that the risk affects.
         pools: Vec<Text>,
-        /// The numbers of the plan's steps that it concerns.
+        /// The numbers of the plan's steps that the risk concerns.
         steps: Vec<usize>,
-        /// Where the facts are published.
+        /// Where the facts behind the risk are published.
         citations: Vec<Text>,
-        /// Whether waivers cover all of it.
+        /// Whether waivers from `--accept` cover the whole risk.
         accepted: bool,
     }
 
-    /// Something that could not be read. It changes neither the verdict nor the exit code.
+    /// A check for risks that could not be made. It never changes the verdict. It changes the exit code only if it is about
+    /// drains, and `--check-drains` is given with `--fail-on-risk`.
     struct NotChecked {
-        /// `drains` or `k0sControllers`.
+        /// What was not checked: `drains` or `k0sControllers`.
         subject: &'static str,
-        /// Why it was not checked.
+        /// A line that says what was not checked, and why.
         reason: Text,
-        /// The command that checks it by hand.
+        /// The command with which to make this check by hand.
         verify: Text,
-        /// The commands that grant the missing right.
+        /// The commands that grant the permission which this check lacked.
         grant: Option<Text>,
     }
 }
@@ -57,11 +58,11 @@ impl From<&risks::Risk> for Risk {
 }
 
 impl NotChecked {
-    pub(super) fn of(unchecked: &risks::Unchecked, flags: &str) -> Self {
+    pub(super) fn of(unchecked: &risks::Unchecked, kubectl_flags: &str) -> Self {
         Self {
             subject: unchecked.subject(),
-            reason: sentences::unchecked(unchecked).to_text(),
-            verify: sentences::command_to_check_by_hand(unchecked, flags).to_text(),
+            reason: sentences::what_was_not_checked_and_why(unchecked).to_text(),
+            verify: sentences::command_to_check_by_hand(unchecked, kubectl_flags).to_text(),
             grant: sentences::commands_to_grant_missing_access(unchecked).to_text(),
         }
     }

@@ -29,7 +29,7 @@ pub(super) fn minor_text(minor: Minor) -> Text {
     Text(minor.to_string())
 }
 
-/// Converts texts, optional texts and lists of texts.
+/// Converts a string, an optional string or a list of strings to the [`Text`] values of the JSON report.
 pub(super) trait ToText {
     type Output;
 

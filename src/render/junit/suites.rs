@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use quick_xml::Writer;
 use quick_xml::events::{BytesDecl, BytesText, Event};
 
-use super::cases::{self, Case, GAPS, Outcome, PAIRS, PATH, REST, RISKS, VERDICT};
+use super::cases::{self, GAPS, Outcome, PAIRS, PATH, REST, RISKS, TestCase, VERDICT};
 use crate::inventory::component::Component;
 use crate::render::escape::visible;
 use crate::render::locations::Locations;
@@ -41,7 +41,7 @@ pub(in crate::render) fn write(report: &Judgement, out: &mut dyn Write) -> io::R
     write_document(&sentences::verdict_line(report), &suites, out)
 }
 
-/// All cases of a cluster in one suite.
+/// One `JUnit` test suite with all test cases of a cluster.
 pub(in crate::render) fn suite_of_cluster(name: String, report: &Judgement) -> Suite<'_> {
     Suite {
         name,
@@ -73,21 +73,24 @@ type Xml<'a> = Writer<&'a mut dyn Write>;
 pub(in crate::render) struct Suite<'a> {
     pub(super) name: String,
     pub(super) report: &'a Judgement,
-    /// The test classes whose cases the suite has.
+    /// The `JUnit` class names, such as "verdict", whose test cases belong to this suite.
     pub(super) classes: &'static [&'static str],
     pub(super) properties: Vec<(&'static str, &'a str)>,
 }
 
-/// The attributes that count cases.
+/// The XML attributes of a `JUnit` suite that count its test cases.
 const COUNTS: [&str; 4] = ["tests", "failures", "errors", "skipped"];
 
-/// Writes the suites that have a case.
+/// Writes a `JUnit` XML document with those of `suites` that have a test case.
 pub(in crate::render) fn write_document(
     title: &str,
     suites: &[Suite<'_>],
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let counts: Vec<[usize; 4]> = suites.iter().map(Suite::count_cases).collect();
+    let counts: Vec<[usize; 4]> = suites
+        .iter()
+        .map(Suite::count_tests_failures_errors_skips)
+        .collect();
     let totals = [0, 1, 2, 3].map(|index| {
         counts
             .iter()
@@ -102,13 +105,13 @@ pub(in crate::render) fn write_document(
         .with_attributes(COUNTS.into_iter().zip(totals.iter().map(String::as_str)))
         .write_inner_content(|xml| {
             let mut suites = suites.iter().zip(counts).filter(|(_, [tests, ..])| *tests > 0);
-            suites.try_for_each(|(suite, counts)| suite.write(counts, xml))
+            suites.try_for_each(|(suite, counts)| suite.write_testsuite_element(counts, xml))
         })?;
     writeln!(xml.into_inner())
 }
 
 impl Suite<'_> {
-    fn count_cases(&self) -> [usize; 4] {
+    fn count_tests_failures_errors_skips(&self) -> [usize; 4] {
         let [mut tests, mut failures, mut errors, mut skipped] = [0; 4];
         for case in self
             .classes
@@ -126,8 +129,12 @@ impl Suite<'_> {
         [tests, failures, errors, skipped]
     }
 
-    fn write(&self, counts: [usize; 4], xml: &mut Xml<'_>) -> io::Result<()> {
-        let counts = counts.map(|count| count.to_string());
+    fn write_testsuite_element(
+        &self,
+        tests_failures_errors_skips: [usize; 4],
+        xml: &mut Xml<'_>,
+    ) -> io::Result<()> {
+        let counts = tests_failures_errors_skips.map(|count| count.to_string());
         xml.create_element("testsuite")
             .with_attribute(("name", &*visible(&self.name)))
             .with_attributes(COUNTS.into_iter().zip(counts.iter().map(String::as_str)))
@@ -163,7 +170,10 @@ impl Suite<'_> {
                 if *seen > 1 {
                     case.name = format!("{} ({seen})", case.name);
                 }
-                let at = case.object.as_ref().and_then(|object| locations.place_of(object));
+                let at = case
+                    .object
+                    .as_ref()
+                    .and_then(|object| locations.file_location_of(object));
                 case.output
                     .extend(at.map(|at| format!("at {}:{}", at.file, at.line)));
                 let (file, line) = at.map(|at| (visible(&at.file), at.line.to_string())).unzip();
@@ -174,14 +184,14 @@ impl Suite<'_> {
                     ])
                     .with_attributes(file.as_deref().map(|file| ("file", file)))
                     .with_attributes(line.as_deref().map(|line| ("line", line)))
-                    .write_inner_content(|xml| write_result(&case, xml))?;
+                    .write_inner_content(|xml| write_case_outcome_and_output(&case, xml))?;
             }
         }
         Ok(())
     }
 }
 
-fn write_result(case: &Case, xml: &mut Xml<'_>) -> io::Result<()> {
+fn write_case_outcome_and_output(case: &TestCase, xml: &mut Xml<'_>) -> io::Result<()> {
     let status = match &case.outcome {
         Outcome::Passed => None,
         Outcome::Failed { kind, message } => Some(("failure", Some(visible(kind)), message)),

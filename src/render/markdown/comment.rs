@@ -3,28 +3,29 @@
 use std::io::{self, Write};
 
 use super::text::{NAMES, code_span, escape_prose, link_if_url, names_in_code_spans};
-use crate::render::columns::{self, Column, Value};
-use crate::render::node_rows::{self, Shown};
-use crate::render::sections::{self, Depth, Fact, Item, PlanStep, Section};
-use crate::render::{Style, sentences, sign_of};
+use crate::render::columns::{self, CellValue, Column};
+use crate::render::node_rows::{self, ShownNodes};
+use crate::render::sections::{self, DetailLevel, LabelledDetail, PlanStep, Section, SectionItem};
+use crate::render::{Style, sentences, verdict_symbol};
 use crate::report::{CellState, Judgement};
 
 /// The size limit of the comment. GitHub accepts 65,536 characters, and a text never has fewer bytes than characters.
 const MOST_BYTES: usize = 65_000;
-/// The size limit of one list, so that no list crowds out the others. The matrix gets what the lists leave.
+/// The most bytes for one list in the comment, so that no list crowds out the others. The table of nodes gets the bytes
+/// that the lists leave.
 const LIST_BYTES: usize = 7_000;
-/// The bytes that are kept free for the lines after the matrix.
+/// How many bytes of the comment's size limit are kept free for the lines after the table of nodes.
 const RESERVE: usize = 2_000;
 
 pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-    let shown = Shown::new(report, style);
-    let mut page = Page(String::new());
-    page.write_head(report, &shown);
+    let shown = ShownNodes::selected_by_style(report, style);
+    let mut page = MarkdownComment(String::new());
+    page.write_headline_and_notices(report, &shown);
     page.write_pools(report, &shown);
-    for section in sections::all_sections(report, &shown, Depth::Comment) {
+    for section in sections::all_sections(report, &shown, DetailLevel::Comment) {
         page.write_section(&section);
     }
-    page.write_matrix(report, &shown);
+    page.write_node_table(report, &shown);
     for next in sentences::next_command_hints(report, false) {
         page.write_line(&format!("\n{}", escape_prose(&next)));
     }
@@ -32,18 +33,22 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
 }
 
 /// The Markdown that has been written so far.
-struct Page(String);
+struct MarkdownComment(String);
 
-impl Page {
+impl MarkdownComment {
     fn write_line(&mut self, line: &str) {
         self.0.extend([line, "\n"]);
     }
 
-    /// Writes lines until the text has `limit` bytes, and returns how many were written.
-    fn write_lines_up_to(&mut self, limit: usize, lines: impl Iterator<Item = String>) -> usize {
+    /// Writes lines until the text has `max_total_bytes` bytes, and returns how many were written.
+    fn write_and_count_lines_that_fit(
+        &mut self,
+        max_total_bytes: usize,
+        lines: impl Iterator<Item = String>,
+    ) -> usize {
         let mut written = 0;
         for line in lines {
-            if self.0.len() + line.len() >= limit.min(MOST_BYTES - RESERVE) {
+            if self.0.len() + line.len() >= max_total_bytes.min(MOST_BYTES - RESERVE) {
                 break;
             }
             self.write_line(&line);
@@ -53,31 +58,31 @@ impl Page {
     }
 
     /// Writes as many lines as one list may have, and counts the others.
-    fn write_list(&mut self, lines: impl ExactSizeIterator<Item = String>, noun: &str) {
+    fn write_list(&mut self, lines: impl ExactSizeIterator<Item = String>, noun_for_omitted: &str) {
         let all = lines.len();
-        let written = self.write_lines_up_to(self.0.len() + LIST_BYTES, lines);
-        self.write_omitted_count(all - written, noun);
+        let written = self.write_and_count_lines_that_fit(self.0.len() + LIST_BYTES, lines);
+        self.write_omitted_count(all - written, noun_for_omitted);
     }
 
     fn write_omitted_count(&mut self, number: usize, noun: &str) {
         if number > 0 {
-            self.write_line(&format!("\nand {}", sentences::more(number, noun)));
+            self.write_line(&format!("\nand {}", sentences::n_more_phrase(number, noun)));
         }
     }
 
-    fn write_head(&mut self, report: &Judgement, shown: &Shown<'_>) {
+    fn write_headline_and_notices(&mut self, report: &Judgement, shown: &ShownNodes<'_>) {
         self.write_line(&format!(
             "## {} {}\n",
-            sections::sign(report),
+            sections::headline_symbol(report),
             escape_prose(&sentences::headline(report))
         ));
         self.write_line(&format!(
             "{}\n",
             sentences::scope_of_check_sentence(report.lacks_drain_check)
         ));
-        let cluster = sentences::cluster_parts_without_age(report)
+        let cluster = sentences::cluster_summary_without_dump_age(report)
             .into_iter()
-            .chain(sentences::dump_time(report))
+            .chain(sentences::dump_taken_at_text(report))
             .chain(shown.shown_count_note());
         self.write_line(&escape_prose(&cluster.collect::<Vec<_>>().join(" · ")));
         let notices = sections::notices_below_headline(report);
@@ -89,8 +94,8 @@ impl Page {
         );
     }
 
-    fn write_pools(&mut self, report: &Judgement, shown: &Shown<'_>) {
-        let pools = columns::shown_pools(report, shown);
+    fn write_pools(&mut self, report: &Judgement, shown: &ShownNodes<'_>) {
+        let pools = columns::pools_of_shown_nodes(report, shown);
         if pools.is_empty() {
             return;
         }
@@ -103,13 +108,19 @@ impl Page {
             table_row(
                 columns
                     .iter()
-                    .map(|column| cell_markdown(column.pool_value(pool, report))),
+                    .map(|column| cell_markdown(column.cell_for_pool(pool, report))),
             )
         };
         self.write_list(pools.iter().map(row), "pool");
-        let signs = node_rows::distinct_cell_states(shown.rows())
-            .map(|state| format!("{} {}", state_sign(state), node_rows::meaning(state)));
-        let signs = signs.chain(sentences::stricter_limit(report).map(|limit| escape_prose(&limit)));
+        let signs = node_rows::distinct_cell_states(shown.rows()).map(|state| {
+            format!(
+                "{} {}",
+                skew_state_symbol(state),
+                node_rows::legend_text_of_state(state)
+            )
+        });
+        let signs =
+            signs.chain(sentences::stricter_than_upstream_note(report).map(|limit| escape_prose(&limit)));
         self.write_line(&format!("\n{}", signs.collect::<Vec<_>>().join(", ")));
         if let Some(moving) = node_rows::control_plane_kubelet_legend(shown.rows()) {
             self.write_line(&format!("\n{moving}"));
@@ -125,8 +136,8 @@ impl Page {
                 let line = format!(
                     "<br>{} {} {}",
                     escape_prose(&part.text),
-                    sign_of(verdict),
-                    escaped_list_within(&part.reason, &mut room)
+                    verdict_symbol(verdict),
+                    escape_and_shorten_pool_list(&part.reason, &mut room)
                 );
                 line.trim_end().to_owned()
             }
@@ -147,8 +158,13 @@ impl Page {
                 .iter()
                 .filter(|step| !step.facts.is_empty())
                 .collect();
-            let note =
-                |step: &&PlanStep<'_>| format!("\n**Step {}**{}", step.numbers, facts_markdown(&step.facts));
+            let note = |step: &&PlanStep<'_>| {
+                format!(
+                    "\n**Step {}**{}",
+                    step.numbers,
+                    labelled_details_markdown(&step.facts)
+                )
+            };
             self.write_list(noted.iter().map(note), "note");
         }
         self.write_list(
@@ -160,13 +176,13 @@ impl Page {
         );
     }
 
-    fn write_matrix(&mut self, report: &Judgement, shown: &Shown<'_>) {
+    fn write_node_table(&mut self, report: &Judgement, shown: &ShownNodes<'_>) {
         if shown.count == 0 {
             return;
         }
         self.write_line(&format!(
             "\n<details><summary>{}</summary>\n",
-            sentences::count(shown.count, "node")
+            sentences::count_with_noun(shown.count, "node")
         ));
         let columns = Column::for_node_table(report);
         let head = table_head(columns.iter().map(|column| column.heading(report)));
@@ -182,7 +198,7 @@ impl Page {
                 table_row(
                     columns
                         .iter()
-                        .map(|column| cell_markdown(column.node_value(row, report, shown.no_pool_label))),
+                        .map(|column| cell_markdown(column.cell_for_node(row, report, shown.no_pool_label))),
                 )
             };
             group
@@ -191,21 +207,22 @@ impl Page {
                 .copied()
                 .map(move |node| std::mem::take(&mut before) + &row(node))
         });
-        let written = self.write_lines_up_to(MOST_BYTES, rows);
+        let written = self.write_and_count_lines_that_fit(MOST_BYTES, rows);
         self.write_omitted_count(shown.count - written, "node");
-        let legend = node_rows::distances_legend(shown.rows()).unwrap_or_default();
+        let legend = node_rows::minors_behind_legend(shown.rows()).unwrap_or_default();
         self.write_line(&format!("\n{legend}\n\n</details>"));
     }
 }
 
-/// Escapes a sentence that lists pools, and subtracts the bytes that it uses from `room`. Pools that do not fit are
+/// Escapes a sentence that lists pools, and subtracts the bytes that it uses from `bytes_left`. Pools that do not fit are
 /// counted.
-fn escaped_list_within(text: &str, room: &mut usize) -> String {
+fn escape_and_shorten_pool_list(text: &str, bytes_left: &mut usize) -> String {
     let mut items = text.split(", ").map(escape_prose);
     let first = items.next();
     let fitting = items.take_while(|item| {
-        room.checked_sub(item.len() + 2)
-            .map(|left| *room = left)
+        bytes_left
+            .checked_sub(item.len() + 2)
+            .map(|left| *bytes_left = left)
             .is_some()
     });
     let shown: Vec<String> = first.into_iter().chain(fitting).collect();
@@ -221,33 +238,33 @@ fn table_row(cells: impl Iterator<Item = String>) -> String {
     format!("| {} |", cells.collect::<Vec<_>>().join(" | "))
 }
 
-fn cell_markdown(value: Value<'_>) -> String {
+fn cell_markdown(value: CellValue<'_>) -> String {
     match value {
         // A bar ends a cell even in a code span.
-        Value::Read(text) => code_span(&text).replace('|', "\\|"),
-        Value::Words(text) => text,
-        Value::Below(text) => format!("**{text}**"),
-        Value::State(state, None) => state_sign(state).to_owned(),
-        Value::State(state, Some(distances)) => format!("{} {distances}", state_sign(state)),
-        Value::Absent => "-".to_owned(),
+        CellValue::FromCluster(text) => code_span(&text).replace('|', "\\|"),
+        CellValue::OwnText(text) => text,
+        CellValue::BelowTargetPatch(text) => format!("**{text}**"),
+        CellValue::State(state, None) => skew_state_symbol(state).to_owned(),
+        CellValue::State(state, Some(distances)) => format!("{} {distances}", skew_state_symbol(state)),
+        CellValue::Absent => "-".to_owned(),
     }
 }
 
-/// The sign of a state. Markdown has no colours, so the state that blocks gets a red emoji.
-const fn state_sign(state: CellState) -> &'static str {
+/// The symbol for the skew state of a node or a pool. Markdown has no colours, so "too old" gets a red emoji.
+const fn skew_state_symbol(state: CellState) -> &'static str {
     match state {
         CellState::Behind => "❌",
-        state => node_rows::sign_of_state(state),
+        state => node_rows::skew_state_symbol(state),
     }
 }
 
-fn item_markdown(item: &Item<'_>) -> String {
+fn item_markdown(item: &SectionItem<'_>) -> String {
     let key = item.key.map_or_default(|key| format!(" {}", code_span(key)));
     format!(
         "- **{}** {}{key}{}",
         item.mark.word(),
         escape_prose(&item.text),
-        facts_markdown(&item.facts)
+        labelled_details_markdown(&item.facts)
     )
 }
 
@@ -272,15 +289,15 @@ fn step_rows(step: &PlanStep<'_>) -> String {
     rows.collect::<Vec<_>>().join("\n")
 }
 
-fn facts_markdown(facts: &[Fact<'_>]) -> String {
+fn labelled_details_markdown(facts: &[LabelledDetail<'_>]) -> String {
     let lines = facts.iter().map(|fact| {
         let (label, text) = match fact {
-            Fact::Text(label, text) | Fact::Subject(label, text) | Fact::Instruction(label, text) => {
-                (label, escape_prose(text))
-            }
-            Fact::Names(label, names) => (label, names_in_code_spans(names)),
-            Fact::Command(label, command) => (label, code_span(command)),
-            Fact::Link(label, address) => (label, link_if_url(address)),
+            LabelledDetail::Text(label, text)
+            | LabelledDetail::Subject(label, text)
+            | LabelledDetail::Instruction(label, text) => (label, escape_prose(text)),
+            LabelledDetail::Names(label, names) => (label, names_in_code_spans(names)),
+            LabelledDetail::Command(label, command) => (label, code_span(command)),
+            LabelledDetail::Link(label, address) => (label, link_if_url(address)),
         };
         let colon = if label.is_empty() { "" } else { ": " };
         ["<br>", label, colon, &text].concat()

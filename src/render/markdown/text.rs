@@ -7,11 +7,11 @@ use crate::render::sentences;
 const MAX_CHARS: usize = 600;
 pub(super) const NAMES: usize = 10;
 
-/// The first names in code spans, and the number of the others.
+/// Lists the first few names, each in a Markdown code span, and counts the others: "a, b and 3 more".
 pub(in crate::render) fn names_in_code_spans(names: &[String]) -> String {
     let shown: Vec<String> = names
         .iter()
-        .take(sentences::count_of_items_to_list(names.len(), NAMES))
+        .take(sentences::how_many_items_to_show(names.len(), NAMES))
         .map(|name| code_span(name))
         .collect();
     sentences::list(shown.iter().map(AsRef::as_ref), names.len())
@@ -19,7 +19,7 @@ pub(in crate::render) fn names_in_code_spans(names: &[String]) -> String {
 
 /// Puts text in a code span. The fence has more backticks than any sequence of them in the text.
 pub(in crate::render) fn code_span(text: &str) -> String {
-    let text = truncated(&visible(text));
+    let text = truncated_if_very_long(&visible(text));
     let longest = text.split(|c| c != '`').map(str::len).max().unwrap_or(0);
     let fence = "`".repeat(longest + 1);
     // Markdown removes one blank from both sides of a code span.
@@ -33,7 +33,7 @@ pub(in crate::render) fn code_span(text: &str) -> String {
 
 /// Escapes one of our own sentences, so that the names in it cannot act as markup.
 pub(in crate::render) fn escape_prose(text: &str) -> String {
-    let text = truncated(&visible(text));
+    let text = truncated_if_very_long(&visible(text));
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
@@ -68,7 +68,7 @@ pub(in crate::render) fn link_if_url(text: &str) -> String {
 }
 
 /// `text`, shortened if it is extremely long.
-fn truncated(text: &str) -> String {
+fn truncated_if_very_long(text: &str) -> String {
     let mut chars = text.chars();
     let mut cut: String = chars.by_ref().take(MAX_CHARS).collect();
     if chars.next().is_some() {

@@ -6,7 +6,7 @@ use crate::advice::Part;
 use crate::render::escape::visible;
 use crate::render::markdown::text::{escape_prose, link_if_url};
 
-/// The most names in a sentence.
+/// How many nodes or pools a sentence of the runbook names. The others are only counted.
 pub(super) const NAMES: usize = 10;
 
 /// The line length after which the next sentence of a paragraph begins a new line. Many tickets keep line breaks, so
@@ -17,12 +17,12 @@ const WIDTH: usize = 190;
 const LONGEST_WORD: usize = 120;
 
 /// Converts a sentence with text from the cluster to Markdown, and cuts very long words.
-pub(super) fn escape_sentence(sentence: &str) -> String {
-    let words: Vec<String> = sentence.split(' ').map(shortened_word).collect();
+pub(super) fn escape_sentence_for_markdown(sentence: &str) -> String {
+    let words: Vec<String> = sentence.split(' ').map(truncate_very_long_word).collect();
     escape_prose(&words.join(" "))
 }
 
-pub(super) fn shortened_word(word: &str) -> String {
+pub(super) fn truncate_very_long_word(word: &str) -> String {
     match word.char_indices().nth(LONGEST_WORD) {
         Some((end, _)) => format!("{}…", &word[..end]),
         None => word.to_owned(),
@@ -37,37 +37,38 @@ pub(super) fn capitalized(text: &str) -> String {
     }
 }
 
-/// A Markdown link. `name` is not escaped, so it must be our own text.
-pub(super) fn markdown_link(name: &str, address: &str) -> String {
-    format!("[{name}]({})", link_if_url(address).trim_matches(['<', '>']))
+/// A Markdown link. `link_text` is not escaped, so it must be our own text.
+pub(super) fn markdown_link(link_text: &str, address: &str) -> String {
+    format!("[{link_text}]({})", link_if_url(address).trim_matches(['<', '>']))
 }
 
 /// Whether a word can begin a line without starting a list, a heading or a code block.
-fn may_begin_line(word: &str) -> bool {
+fn is_safe_at_markdown_line_start(word: &str) -> bool {
     let is_list_number = matches!(word.trim_start_matches(|c: char| c.is_ascii_digit()), "." | ")");
     let word = word.strip_prefix("**").unwrap_or(word);
     let word = word.strip_prefix(['`', '(']).unwrap_or(word);
     !is_list_number && word.starts_with(|c: char| c.is_alphanumeric() || c == '[')
 }
 
-/// Writes Markdown and breaks long lines. The first line begins with `first`, and the others with `indent`.
+/// Writes Markdown and breaks long lines. The first line begins with `first_line_prefix`, and the others with `indent`.
 pub(super) fn write_wrapped(
-    first: &str,
+    first_line_prefix: &str,
     indent: &str,
     markdown: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    write!(out, "{first}")?;
-    let mut length = first.len();
+    write!(out, "{first_line_prefix}")?;
+    let mut length = first_line_prefix.len();
     let words: Vec<&str> = markdown.split(' ').collect();
-    let sentences = words.chunk_by(|last, next| !last.ends_with('.') || !may_begin_line(next));
+    let sentences =
+        words.chunk_by(|last, next| !last.ends_with('.') || !is_safe_at_markdown_line_start(next));
     let pieces = sentences.flat_map(|sentence| {
-        let fits = visible_length(&sentence.join(" ")) < WIDTH;
-        sentence.chunk_by(move |_, next| fits || !may_begin_line(next))
+        let fits = length_without_urls(&sentence.join(" ")) < WIDTH;
+        sentence.chunk_by(move |_, next| fits || !is_safe_at_markdown_line_start(next))
     });
     for (place, piece) in pieces.enumerate() {
         let piece = piece.join(" ");
-        let own = visible_length(&piece);
+        let own = length_without_urls(&piece);
         if place > 0 && length + own >= WIDTH {
             write!(out, "\n{indent}")?;
             length = indent.len();
@@ -81,7 +82,7 @@ pub(super) fn write_wrapped(
 }
 
 /// The length of a text without the addresses of its links, which are not shown.
-fn visible_length(text: &str) -> usize {
+fn length_without_urls(text: &str) -> usize {
     let words = text.split_inclusive(' ');
     words
         .map(|word| word.find("https://").unwrap_or(word.len()))
@@ -96,19 +97,20 @@ pub(super) fn write_checkbox(markdown: &str, out: &mut dyn Write) -> io::Result<
     write_wrapped("\n- [ ] ", "  ", markdown, out)
 }
 
-/// Writes a checkbox whose text is the beginning of these parts, up to a list or a block, and the rest below it.
-pub(super) fn write_checkbox_with_parts(all_parts: &[Part], out: &mut dyn Write) -> io::Result<()> {
+/// Writes a Markdown checkbox for a task. Its label is the first instruction, up to its first list item. All other
+/// instructions and commands are written below it.
+pub(super) fn write_checkbox_with_instructions(all_parts: &[Part], out: &mut dyn Write) -> io::Result<()> {
     let [Part::Instruction(lines), rest @ ..] = all_parts else {
-        return write_parts(all_parts, out);
+        return write_instructions_and_commands(all_parts, out);
     };
     let (lead, list) = lines.split_at(lines.iter().take_while(|it| !it.starts_with("- ")).count());
     write_checkbox(&lead.join(" "), out)?;
     write_instruction(list, out)?;
-    write_parts(rest, out)
+    write_instructions_and_commands(rest, out)
 }
 
 /// Writes instructions and blocks of commands below a checkbox.
-pub(super) fn write_parts(parts: &[Part], out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write_instructions_and_commands(parts: &[Part], out: &mut dyn Write) -> io::Result<()> {
     for part in parts {
         match part {
             Part::Instruction(lines) if lines.is_empty() => {}

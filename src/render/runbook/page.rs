@@ -3,60 +3,60 @@
 use std::io::{self, Write};
 
 use super::lines::{
-    self, NAMES, capitalized, escape_sentence, markdown_link, write_checkbox, write_paragraph,
+    self, NAMES, capitalized, escape_sentence_for_markdown, markdown_link, write_checkbox, write_paragraph,
 };
 use super::steps;
-use crate::advice::{Access, Part, StepAdvice, Task, Variable};
+use crate::advice::{ClusterAccess, Part, StepAdvice, Task, Variable};
 use crate::inventory::gap::{Capability, Gap};
-use crate::plan::rest::Rest;
+use crate::plan::rest::TargetProgress;
 use crate::plan::steps::{Direction, Plan, Step, StepKind};
 use crate::platforms::WayBack;
 use crate::render::markdown::text::code_span;
-use crate::render::sentences::{self, Pools, count};
-use crate::report::{Evidence, Judgement, Outcome, Source, TargetKind};
-use crate::run_flags::{Flag, RunFlags, Use};
+use crate::render::sentences::{self, PoolsOfNodes, count_with_noun};
+use crate::report::{Evidence, Judgement, Source, TargetKind, UpgradeOutcome};
+use crate::run_flags::{Flag, PrintedCommand, RunFlags};
 
 pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
     let advice = judgement.advice();
-    writeln!(out, "# {}", escape_sentence(&title(judgement)))?;
+    writeln!(out, "# {}", escape_sentence_for_markdown(&title(judgement)))?;
     let refusal = advice.offer().filter(|_| advice.is_refused_rollback());
     let head = match refusal {
         Some(offer) => format!(
             "**This control plane cannot be rolled back, so there are no steps.** Leave the nodes as they are. {} \
              The verdict below is only about version skew.",
-            rollback_terms_sentence(offer)
+            rollback_support_with_source_link(offer)
         ),
-        None => escape_sentence(&summary_line(judgement)),
+        None => escape_sentence_for_markdown(&summary_line(judgement)),
     };
     write_paragraph(&head, out)?;
-    if let Some(time) = sentences::dump_time(judgement) {
+    if let Some(time) = sentences::dump_taken_at_text(judgement) {
         write_paragraph(&format!("{}.", capitalized(&time)), out)?;
     }
-    let causes = sentences::gate_causes_beside_verdict(judgement);
-    for line in status_lines(judgement).into_iter().chain(causes) {
-        write_paragraph(&escape_sentence(&line), out)?;
+    let causes = sentences::failure_lines_not_implied_by_verdict(judgement);
+    for line in cluster_status_lines(judgement).into_iter().chain(causes) {
+        write_paragraph(&escape_sentence_for_markdown(&line), out)?;
     }
     if refusal.is_some() {
         return Ok(());
     }
-    let plan = judgement.whole_plan();
+    let plan = judgement.plan_including_patch_steps();
     if let Some(obstacle) = plan.and_then(|plan| plan.obstacle.as_ref()) {
         write_paragraph(
             &format!(
                 "**{}.**",
-                escape_sentence(&capitalized(&sentences::obstacle_text(obstacle)))
+                escape_sentence_for_markdown(&capitalized(&sentences::obstacle_text(obstacle)))
             ),
             out,
         )?;
     }
     if let Some(lagging) = &judgement.plan_facts.outrun {
-        let warning = sentences::lagging_nodes_warning(lagging, &Pools::new(&judgement.nodes));
-        write_paragraph(&format!("**{}**", escape_sentence(&warning)), out)?;
+        let warning = sentences::lagging_nodes_warning(lagging, &PoolsOfNodes::new(&judgement.nodes));
+        write_paragraph(&format!("**{}**", escape_sentence_for_markdown(&warning)), out)?;
     }
     if let Some(line) =
-        sentences::note_on_optional_node_upgrades(&judgement.plan_facts, &Pools::new(&judgement.nodes))
+        sentences::note_on_optional_node_upgrades(&judgement.plan_facts, &PoolsOfNodes::new(&judgement.nodes))
     {
-        write_paragraph(&escape_sentence(&line), out)?;
+        write_paragraph(&escape_sentence_for_markdown(&line), out)?;
     }
     let plan = plan.filter(|plan| !plan.steps.is_empty());
     let offer = advice
@@ -65,23 +65,25 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
     // The terms are the first thing to check for a rollback, and an appendix of an upgrade.
     let goes_back = plan.is_some_and(|plan| plan.direction == Direction::Down);
     if let Some(offer) = offer.filter(|_| goes_back) {
-        write_rollback_terms(offer, out)?;
+        write_rollback_conditions(offer, out)?;
     }
     if plan.is_none() {
         write_paragraph(&why_no_steps(judgement), out)?;
     }
     if let Some(plan) = plan {
-        write_older_nodes(judgement, plan, out)?;
+        write_note_on_nodes_left_below_target(judgement, plan, out)?;
     }
     if let Some(task) = advice.reprint_task() {
-        write_paragraph(&advice_if_command_stops(advice.all_steps()), out)?;
-        lines::write_parts(task.parts(), out)?;
+        write_paragraph(&advice_for_failed_command(advice.all_steps()), out)?;
+        lines::write_instructions_and_commands(task.parts(), out)?;
     }
-    let access = judgement.source.access(RunFlags::default());
+    let access = judgement
+        .source
+        .access_for_generated_commands(RunFlags::default());
     write_before_you_start(judgement, &access, out)?;
     if let Some(plan) = plan {
-        steps::write(judgement, plan, &access, out)?;
-        write_afterwards(judgement, plan, out)?;
+        steps::write_steps(judgement, plan, &access, out)?;
+        write_afterwards_section(judgement, plan, out)?;
     } else {
         advice
             .afterwards()
@@ -90,30 +92,31 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
     }
     if let Some(offer) = offer.filter(|_| !goes_back) {
         writeln!(out, "\n## Rollback")?;
-        write_rollback_terms(offer, out)?;
+        write_rollback_conditions(offer, out)?;
     }
     Ok(())
 }
 
-/// The lines about the state of the cluster: verdict, assumptions, exclusions and waivers. The gaps have checkboxes
-/// of their own.
-fn status_lines(judgement: &Judgement) -> Vec<String> {
+/// The lines at the top of a runbook about the state of the cluster: verdict, assumptions, exclusions and waivers. Missing
+/// data is not among them, because it gets checkboxes.
+fn cluster_status_lines(judgement: &Judgement) -> Vec<String> {
     // The verdict line counts the nodes that must go first, and does not say how far an upgrade is.
-    let is_begun = judgement.rest.is_some() && judgement.path.is_empty() || judgement.verified().is_some();
-    let mut lines = if is_begun || judgement.preflight().is_some() {
-        let (headline, below) = sentences::first_lines(judgement);
+    let is_begun =
+        judgement.rest.is_some() && judgement.path.is_empty() || judgement.verify_answer().is_some();
+    let mut lines = if is_begun || judgement.preflight_answer().is_some() {
+        let (headline, below) = sentences::headline_and_overflow_lines(judgement);
         [vec![headline], below].concat()
     } else {
         vec![sentences::verdict(judgement)]
     };
-    lines.extend(sentences::postponed_nodes_note(judgement));
+    lines.extend(sentences::note_on_nodes_left_for_later_plan(judgement));
     lines.extend(judgement.assumed.iter().map(sentences::assumed));
     lines.extend(judgement.excluded.iter().map(sentences::excluded_nodes_text));
     lines.extend(sentences::lines_of_waivers_in_force(judgement));
     lines
 }
 
-fn control_plane_has_arrived(judgement: &Judgement) -> bool {
+fn control_plane_runs_target(judgement: &Judgement) -> bool {
     judgement.rest.as_ref().is_some_and(|rest| rest.has_arrived)
 }
 
@@ -151,17 +154,22 @@ fn title(judgement: &Judgement) -> String {
 fn summary_line(judgement: &Judgement) -> String {
     let advice = judgement.advice();
     let mut facts: Vec<String> = advice.platform().map(str::to_owned).into_iter().collect();
-    facts.push(count(judgement.nodes.len(), "node"));
-    let Some(plan) = judgement.whole_plan() else {
+    facts.push(count_with_noun(judgement.nodes.len(), "node"));
+    let Some(plan) = judgement.plan_including_patch_steps() else {
         return facts.join(" · ");
     };
     let noun = match plan.direction {
         Direction::Up => "upgrade",
         Direction::Down => "downgrade",
     };
-    let of = |number: usize, what: &str| (number > 0).then(|| count(number, &format!("{what} {noun}")));
-    let nodes = of(plan.node_rolls, "node")
-        .map(|nodes| format!("{nodes} in {}", count(plan.windows, "maintenance window")));
+    let of =
+        |number: usize, what: &str| (number > 0).then(|| count_with_noun(number, &format!("{what} {noun}")));
+    let nodes = of(plan.node_rolls, "node").map(|nodes| {
+        format!(
+            "{nodes} in {}",
+            count_with_noun(plan.windows, "maintenance window")
+        )
+    });
     let work = [
         nodes,
         of(plan.kube_proxy_updates, "kube-proxy"),
@@ -169,7 +177,10 @@ fn summary_line(judgement: &Judgement) -> String {
     ];
     let work: Vec<String> = work.into_iter().flatten().collect();
     facts.extend((!work.is_empty()).then(|| work.join(", ")));
-    facts.extend(sentences::nodes_moved_by_platform(plan, &judgement.plan_facts));
+    facts.extend(sentences::platform_node_upgrades_phrase(
+        plan,
+        &judgement.plan_facts,
+    ));
     let counted = judgement
         .plan_facts
         .followers
@@ -181,42 +192,46 @@ fn summary_line(judgement: &Judgement) -> String {
     };
     let replaced_by_platform = plan.steps.iter().zip(advice.all_steps()).map(besides).sum();
     if replaced_by_platform > 0 {
-        let more = sentences::more(replaced_by_platform, &format!("node {noun}"));
+        let more = sentences::n_more_phrase(replaced_by_platform, &format!("node {noun}"));
         facts.push(format!("{more} by the platform"));
     }
     facts.extend(sentences::possible_extra_node_upgrades(judgement, plan));
     if let Some(least) = plan.lower_bound.filter(|_| !plan.proved) {
         facts.push(format!(
             "not proved to be the fewest: at least {}",
-            count(least, "node upgrade")
+            count_with_noun(least, "node upgrade")
         ));
     }
     facts.join(" · ")
 }
 
-fn rollback_terms_sentence(offer: &WayBack) -> String {
+fn rollback_support_with_source_link(offer: &WayBack) -> String {
     format!(
         "{} ({}).",
-        escape_sentence(&capitalized_offer(offer)),
+        escape_sentence_for_markdown(&rollback_support_sentence(offer)),
         markdown_link("source", offer.source)
     )
 }
 
 /// Writes the platform's conditions for a rollback as a list, with a line for each.
-fn write_rollback_terms(offer: &WayBack, out: &mut dyn Write) -> io::Result<()> {
-    let sentence = capitalized_offer(offer);
+fn write_rollback_conditions(offer: &WayBack, out: &mut dyn Write) -> io::Result<()> {
+    let sentence = rollback_support_sentence(offer);
     let title = sentence.split(": ").next().unwrap_or_default();
     let source = markdown_link("source", offer.source);
     write_paragraph(
-        &format!("{} ({source}, {}):\n", escape_sentence(title), offer.date),
+        &format!(
+            "{} ({source}, {}):\n",
+            escape_sentence_for_markdown(title),
+            offer.date
+        ),
         out,
     )?;
     let mut terms = offer.terms.split("; ");
-    terms.try_for_each(|term| lines::write_wrapped("- ", "  ", &escape_sentence(term), out))
+    terms.try_for_each(|term| lines::write_wrapped("- ", "  ", &escape_sentence_for_markdown(term), out))
 }
 
 /// The platform's offer of a rollback as a sentence. It begins in upper case, unless it begins with the platform's name.
-fn capitalized_offer(offer: &WayBack) -> String {
+fn rollback_support_sentence(offer: &WayBack) -> String {
     let sentence = offer.to_string();
     if sentence.starts_with(offer.name) {
         sentence
@@ -229,28 +244,28 @@ fn why_no_steps(judgement: &Judgement) -> String {
     match (sentences::why_no_plan(judgement), judgement.outcome) {
         (Some(why), _) => format!("{}.", capitalized(why)),
 
-        (None, Outcome::NoGoal) if judgement.target.is_none() => {
-            let hint = match sentences::flags_for_repair_plan(judgement) {
+        (None, UpgradeOutcome::NoGoal) if judgement.target.is_none() => {
+            let hint = match sentences::flags_to_plan_fixing_current_skew(judgement) {
                 Some(flags) => format!("To plan the repair, add {flags}"),
                 None => "For the next minor version, add --target next".to_owned(),
             };
             format!("There is no plan without a version to go to. {hint}.")
         }
-        (None, Outcome::NoGoal) => "There is no plan: the target was not assessed.".to_owned(),
-        (None, Outcome::Unfinished)
+        (None, UpgradeOutcome::NoGoal) => "There is no plan: the target was not assessed.".to_owned(),
+        (None, UpgradeOutcome::Unfinished)
             if judgement.plan.is_none() && judgement.rest.as_ref().is_some_and(|it| it.is_rollback) =>
         {
             "There is no plan for the rollback of a patch.".to_owned()
         }
-        (None, Outcome::Unfinished)
+        (None, UpgradeOutcome::Unfinished)
             if judgement
                 .rest
                 .as_ref()
-                .is_some_and(Rest::is_work_left_only_on_newer_nodes) =>
+                .is_some_and(TargetProgress::is_work_left_only_on_nodes_above_target) =>
         {
             "There are no steps: a node whose kubelet has a newer minor version gets none.".to_owned()
         }
-        (None, Outcome::Unfinished | Outcome::Unconfirmed) if judgement.plan.is_none() => {
+        (None, UpgradeOutcome::Unfinished | UpgradeOutcome::Unconfirmed) if judgement.plan.is_none() => {
             "There is no plan, because a part of the cluster was not assessed.".to_owned()
         }
         (None, _) => "There are no steps.".to_owned(),
@@ -258,10 +273,14 @@ fn why_no_steps(judgement: &Judgement) -> String {
 }
 
 /// Writes the section "Before you start": the variables, what could not be assessed, and what this tool does not check.
-fn write_before_you_start(judgement: &Judgement, access: &Access, out: &mut dyn Write) -> io::Result<()> {
+fn write_before_you_start(
+    judgement: &Judgement,
+    access: &ClusterAccess,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     // A target that the control plane already runs is a gap, but needs no checkbox.
     let is_open =
-        |gap: &&Gap| gap.capability() != Capability::Target || !control_plane_has_arrived(judgement);
+        |gap: &&Gap| gap.capability() != Capability::Target || !control_plane_runs_target(judgement);
     let gaps: Vec<&Gap> = judgement.not_assessed.iter().filter(is_open).collect();
     let advice = judgement.advice();
     let risks = judgement.risks().iter().filter(|risk| risk.steps().is_empty());
@@ -283,22 +302,25 @@ fn write_before_you_start(judgement: &Judgement, access: &Access, out: &mut dyn 
     if let Some(warning) = sentences::warning_if_nodes_read_from_table(judgement) {
         write_checkbox(warning, out)?;
     }
-    let mut variables: Vec<Variable> = access.variables(Use::Kubectl).collect();
+    let mut variables: Vec<Variable> = access.variables_in_flags_of(PrintedCommand::Kubectl).collect();
     variables.retain(|it| !advice.variables().contains(it));
     variables.extend_from_slice(advice.variables());
     write_shell_setup(&variables, out)?;
     if let (Some(_), Some(server)) = (&judgement.source.context, &judgement.source.api_server) {
-        write_server_check(server, access, out)?;
+        write_server_address_checkbox(server, access, out)?;
     }
-    let flags = &access.kubectl_flags();
+    let flags = &access.kubectl_connection_flags();
     for gap in gaps {
-        let gap = sentences::gap_with_kubectl_flags(gap, judgement, flags);
+        let gap = sentences::gap_texts_with_kubectl_flags(gap, judgement, flags);
         let weight = if gap.required { "required" } else { "optional" };
         write_checkbox(
-            &format!("Not assessed ({weight}): {}", escape_sentence(&gap.reason)),
+            &format!(
+                "Not assessed ({weight}): {}",
+                escape_sentence_for_markdown(&gap.reason)
+            ),
             out,
         )?;
-        write_verify_and_grant((gap.verify, gap.grant), &judgement.source, access, out)?;
+        write_verify_and_grant_commands((gap.verify, gap.grant), &judgement.source, access, out)?;
     }
     write_nodes_missing_from_rollout(judgement, out)?;
     for risk in risks {
@@ -306,41 +328,48 @@ fn write_before_you_start(judgement: &Judgement, access: &Access, out: &mut dyn 
     }
     for own in unchecked {
         write_checkbox(
-            &escape_sentence(&capitalized(&sentences::risk::unchecked(own))),
+            &escape_sentence_for_markdown(&capitalized(&sentences::risk::what_was_not_checked_and_why(own))),
             out,
         )?;
         let verify = sentences::risk::command_to_check_by_hand(own, flags);
         let grant = sentences::risk::commands_to_grant_missing_access(own);
-        write_verify_and_grant((Some(verify), grant), &judgement.source, access, out)?;
+        write_verify_and_grant_commands((Some(verify), grant), &judgement.source, access, out)?;
     }
     advice.before().iter().try_for_each(|task| write_task(task, out))
 }
 
-fn write_verify_and_grant(
-    (verify, grant): (Option<String>, Option<String>),
+fn write_verify_and_grant_commands(
+    (verify_command, grant_commands): (Option<String>, Option<String>),
     source: &Source,
-    access: &Access,
+    access: &ClusterAccess,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let block = |command: String| Part::Block(access.block(&command));
-    let who = grant.as_ref().map(|_| {
-        Part::Instruction(vec![escape_sentence(&sentences::sentence_above_grant_commands(
-            source,
-        ))])
+    let block = |command: String| Part::Block(access.guarded_kubectl_command(&command));
+    let who = grant_commands.as_ref().map(|_| {
+        Part::Instruction(vec![escape_sentence_for_markdown(
+            &sentences::sentence_above_grant_commands(source),
+        )])
     });
-    let parts: Vec<Part> = [verify.map(block), who, grant.map(block)]
+    let parts: Vec<Part> = [verify_command.map(block), who, grant_commands.map(block)]
         .into_iter()
         .flatten()
         .collect();
-    lines::write_parts(&parts, out)
+    lines::write_instructions_and_commands(&parts, out)
 }
 
 /// Writes the checkbox that checks the server's address, because in another shell the context's name may mean another
 /// cluster. `cluster-info` prints the address as the kubeconfig has it, which is often without the usual port.
 /// <https://github.com/kubernetes/kubectl/blob/master/pkg/cmd/clusterinfo/clusterinfo.go>
-fn write_server_check(server: &str, access: &Access, out: &mut dyn Write) -> io::Result<()> {
-    let server = code_span(server.strip_suffix(":443").unwrap_or(server));
-    let command = code_span(&format!("kubectl cluster-info{}", access.kubectl_flags()));
+fn write_server_address_checkbox(
+    server_url: &str,
+    access: &ClusterAccess,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let server = code_span(server_url.strip_suffix(":443").unwrap_or(server_url));
+    let command = code_span(&format!(
+        "kubectl cluster-info{}",
+        access.kubectl_connection_flags()
+    ));
     let remedy = if access.flags.has(Flag::Kubeconfig) {
         "check the file that `--kubeconfig` names"
     } else {
@@ -350,7 +379,7 @@ fn write_server_check(server: &str, access: &Access, out: &mut dyn Write) -> io:
     write_checkbox(&format!("**Check the cluster.** {check}"), out)
 }
 
-/// Writes a checkbox for the nodes that are below the target and not in the rollout list.
+/// Writes a checkbox for the nodes that are below the target version and that `--rollout` does not list.
 fn write_nodes_missing_from_rollout(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
     for finding in &judgement.findings {
         let Evidence::LeftBehind(left) = &finding.evidence else {
@@ -360,7 +389,7 @@ fn write_nodes_missing_from_rollout(judgement: &Judgement, out: &mut dyn Write) 
             judgement
                 .rest
                 .as_ref()
-                .is_some_and(|rest| rest.goal_includes_node(node))
+                .is_some_and(|rest| rest.must_node_reach_target(node))
         };
         let remedy = if finding.nodes.iter().any(is_awaited) {
             "Add these nodes to the rollout: this runbook waits for them too."
@@ -369,9 +398,12 @@ fn write_nodes_missing_from_rollout(judgement: &Judgement, out: &mut dyn Write) 
         };
         let (title, nodes) = (
             sentences::title(&finding.evidence),
-            sentences::left_behind_nodes(left, NAMES),
+            sentences::nodes_missing_from_rollout_text(left, NAMES),
         );
-        write_checkbox(&escape_sentence(&format!("{title}: {nodes}. {remedy}")), out)?;
+        write_checkbox(
+            &escape_sentence_for_markdown(&format!("{title}: {nodes}. {remedy}")),
+            out,
+        )?;
     }
     Ok(())
 }
@@ -387,18 +419,23 @@ fn write_shell_setup(variables: &[Variable], out: &mut dyn Write) -> io::Result<
         let set = format!("`{}`: {}.", variable.name(), variable.meaning());
         lines::write_wrapped("  - ", "    ", &set, out)?;
         if let Some(name) = variable.unsafe_name() {
-            writeln!(out, "    The name: {}", code_span(&lines::shortened_word(name)))?;
+            writeln!(
+                out,
+                "    The name: {}",
+                code_span(&lines::truncate_very_long_word(name))
+            )?;
         }
     }
     Ok(())
 }
 
 fn write_task(task: &Task, out: &mut dyn Write) -> io::Result<()> {
-    lines::write_checkbox_with_parts(task.parts(), out)
+    lines::write_checkbox_with_instructions(task.parts(), out)
 }
 
-/// The sentences above the command that prints the runbook again.
-fn advice_if_command_stops(steps: &[StepAdvice]) -> String {
+/// The sentences that say what to do if a command of the runbook stops or hangs. They introduce the command that prints
+/// the remaining steps.
+fn advice_for_failed_command(steps: &[StepAdvice]) -> String {
     let has_recovery = steps.iter().any(|step| !step.recovery().is_empty());
     let read = has_recovery.then(|| format!("read \"{}\" and ", steps::RECOVERY));
     let read = read.unwrap_or_default();
@@ -406,7 +443,11 @@ fn advice_if_command_stops(steps: &[StepAdvice]) -> String {
 }
 
 /// Writes which nodes the plan leaves at older versions. The reader decides about them before the first step.
-fn write_older_nodes(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+fn write_note_on_nodes_left_below_target(
+    judgement: &Judgement,
+    plan: &Plan,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let advice = judgement.advice();
     let older = advice.left_behind();
     if older.is_empty() {
@@ -424,7 +465,9 @@ fn write_older_nodes(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) ->
     let mut all = vec![if older.len() == judgement.nodes.len() && older.len() > 1 {
         format!("Afterwards, all {} nodes{proxies} {runs}.", older.len())
     } else {
-        let nodes = escape_sentence(&Pools::new(&judgement.nodes).describe(older, NAMES));
+        let nodes = escape_sentence_for_markdown(
+            &PoolsOfNodes::new(&judgement.nodes).list_whole_pools_and_other_nodes(older, NAMES),
+        );
         format!("Afterwards, these nodes{proxies} {runs}: {nodes}.")
     }];
     let last = || {
@@ -437,7 +480,7 @@ fn write_older_nodes(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) ->
     let target = judgement
         .rest
         .as_ref()
-        .map(|rest| escape_sentence(&rest.goal.to_string()));
+        .map(|rest| escape_sentence_for_markdown(&rest.goal.to_string()));
     if let Some(target) = target.or_else(last)
         && plan.direction == Direction::Up
         && !plan.finish_nodes
@@ -452,18 +495,20 @@ fn write_older_nodes(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) ->
 }
 
 /// Writes the section "Afterwards": what is unfinished after the last step.
-fn write_afterwards(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
-    let (advice, pools) = (judgement.advice(), Pools::new(&judgement.nodes));
+fn write_afterwards_section(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+    let (advice, pools) = (judgement.advice(), PoolsOfNodes::new(&judgement.nodes));
     let mut rest = Vec::new();
     if !plan.unplanned.is_empty() {
-        let nodes = pools.describe(&plan.unplanned, NAMES);
+        let nodes = pools.list_whole_pools_and_other_nodes(&plan.unplanned, NAMES);
         rest.push(format!(
             "Not planned, because a version could not be read: {}.",
-            escape_sentence(&nodes)
+            escape_sentence_for_markdown(&nodes)
         ));
     }
     let remaining = sentences::remaining_violation_lines(&plan.remaining, NAMES).into_iter();
-    rest.extend(remaining.map(|line| format!("Still out of policy: {}.", escape_sentence(&line))));
+    rest.extend(
+        remaining.map(|line| format!("Still out of policy: {}.", escape_sentence_for_markdown(&line))),
+    );
     if rest.is_empty() && advice.afterwards().is_empty() {
         return Ok(());
     }
@@ -477,17 +522,17 @@ fn write_afterwards(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> 
 
 #[cfg(test)]
 mod tests {
-    use super::{Access, RunFlags};
+    use super::{ClusterAccess, RunFlags};
 
     #[test]
     fn the_server_is_named_without_the_usual_port() {
-        let access = Access::new(RunFlags::default(), &RunFlags::default(), None);
+        let access = ClusterAccess::new(RunFlags::default(), &RunFlags::default(), None);
         for (server, named) in [
             ("https://k.example:443", "`https://k.example`"),
             ("https://k.example:6443", "`https://k.example:6443`"),
         ] {
             let mut out = Vec::new();
-            super::write_server_check(server, &access, &mut out).unwrap();
+            super::write_server_address_checkbox(server, &access, &mut out).unwrap();
             assert!(String::from_utf8(out).unwrap().contains(named), "{server}");
         }
     }

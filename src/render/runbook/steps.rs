@@ -4,17 +4,18 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use super::lines::{
-    self, NAMES, capitalized, escape_sentence, markdown_link, write_checkbox, write_paragraph,
+    self, NAMES, capitalized, escape_sentence_for_markdown, markdown_link, write_checkbox, write_paragraph,
 };
-use crate::advice::{Access, Advice, Part, PoolMove, StepAdvice, Subject, Task};
+use crate::advice::{Advice, ClusterAccess, Part, PoolMove, StepAdvice, Subject, Task};
 use crate::inventory::component::Component;
 use crate::plan::steps::{Direction, GoingBack, Plan, Reason, Step, StepKind, StepNote};
-use crate::platforms::Purpose;
+use crate::platforms::TaskPurpose;
 use crate::render::advice::{
-    pool_versions, replaced_nodes_note, rollback_cost, step_versions, why_pool_moves,
+    pool_version_change_text, replaced_nodes_note, rollback_cost_phrase, step_version_change_text,
+    why_pool_is_upgraded,
 };
 use crate::render::node_rows;
-use crate::render::sentences::{self, count, of};
+use crate::render::sentences::{self, count_with_noun, of};
 use crate::report::Judgement;
 use crate::risks::{Evidence, Risk};
 
@@ -23,20 +24,23 @@ pub(super) const RECOVERY: &str = "If a step fails";
 /// The most bytes of pool names in a heading.
 const HEADING_NAMES: usize = 80;
 
-pub(super) fn write(
+pub(super) fn write_steps(
     judgement: &Judgement,
     plan: &Plan,
-    access: &Access,
+    access: &ClusterAccess,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let (all, no_pool_label) = (judgement.advice(), node_rows::no_pool_label(&judgement.nodes));
+    let (all, no_pool_label) = (
+        judgement.advice(),
+        node_rows::label_for_nodes_without_pool(&judgement.nodes),
+    );
     let steps = || plan.steps.iter().zip(all.all_steps());
     for (step, advice) in steps().filter(|(_, advice)| advice.part_of().is_none()) {
         writeln!(
             out,
             "\n## Step {}: {}",
             step.number,
-            escape_sentence(&step_heading(plan, step, advice))
+            escape_sentence_for_markdown(&step_heading(plan, step, advice))
         )?;
         for (part, _) in steps().filter(|(_, other)| other.part_of() == Some(step.number)) {
             let number = part.number;
@@ -49,17 +53,18 @@ pub(super) fn write(
         }
         write_side_effects(step, advice, out)?;
         let risks = || judgement.risks_at(step.number);
-        let mut apart = risks().filter(|own| !advice.tasks().iter().any(|task| is_remedy(task, own)));
+        let mut apart =
+            risks().filter(|own| !advice.tasks().iter().any(|task| task_remedies_risk(task, own)));
         apart.try_for_each(|own| write_risk(own, all, access, out))?;
         let mut linked_last = "";
         for task in advice.tasks() {
             let remedied: Vec<String> = risks()
-                .filter(|own| is_remedy(task, own))
+                .filter(|own| task_remedies_risk(task, own))
                 .map(risk_title)
                 .collect();
             let mut parts = task.parts().to_vec();
-            let own = take_title_from_parts(task, &mut parts)
-                .unwrap_or_else(|| task_title((step, advice), task, no_pool_label));
+            let own = take_first_line_as_title(task, &mut parts)
+                .unwrap_or_else(|| task_checkbox_title((step, advice), task, no_pool_label));
             let title = if remedied.is_empty() {
                 own
             } else {
@@ -73,14 +78,14 @@ pub(super) fn write(
                     out,
                 )?;
             }
-            lines::write_parts(&parts, out)?;
+            lines::write_instructions_and_commands(&parts, out)?;
         }
     }
-    write_recovery(all.all_steps(), out)
+    write_failure_recovery_section(all.all_steps(), out)
 }
 
 /// Writes what to do if a step fails, with each symptom once.
-fn write_recovery(steps: &[StepAdvice], out: &mut dyn Write) -> io::Result<()> {
+fn write_failure_recovery_section(steps: &[StepAdvice], out: &mut dyn Write) -> io::Result<()> {
     let mut printed = BTreeSet::new();
     for line in steps.iter().flat_map(StepAdvice::recovery) {
         if printed.is_empty() {
@@ -93,22 +98,23 @@ fn write_recovery(steps: &[StepAdvice], out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Takes the title out of the `parts` of a task that changes no version.
-fn take_title_from_parts(task: &Task, parts: &mut [Part]) -> Option<String> {
-    let (Purpose::Preview | Purpose::Chore | Purpose::Uncordon, [Part::Instruction(lines), ..]) =
+/// Removes the first line from the `parts` of a task, and returns the checkbox title that replaces it. Only a task that
+/// changes no version (a preview, a chore or an uncordon) has such a line; for others it returns `None`.
+fn take_first_line_as_title(task: &Task, parts: &mut [Part]) -> Option<String> {
+    let (TaskPurpose::Preview | TaskPurpose::Chore | TaskPurpose::Uncordon, [Part::Instruction(lines), ..]) =
         (task.purpose(), parts)
     else {
         return None;
     };
     let own = lines.remove(0);
     Some(match task.subject() {
-        Subject::Node(name) => format!("**Uncordon {}**", escape_sentence(name)),
+        Subject::Node(name) => format!("**Uncordon {}**", escape_sentence_for_markdown(name)),
         _ => (own.strip_suffix(".**")).map_or_else(|| own.clone(), |title| format!("{title}**")),
     })
 }
 
 /// Whether the task lists all remedies of this risk, so that one checkbox serves both.
-fn is_remedy(task: &Task, risk: &Risk) -> bool {
+fn task_remedies_risk(task: &Task, risk: &Risk) -> bool {
     matches!(risk.evidence, Evidence::KubeadmEtcd { upgrade, .. } if task.source() == upgrade.source.url)
 }
 
@@ -116,7 +122,7 @@ fn risk_title(risk: &Risk) -> String {
     let accepted = if risk.is_accepted() { " (accepted)" } else { "" };
     format!(
         "**Risk{accepted}**: {}",
-        escape_sentence(&sentences::risk::title(risk))
+        escape_sentence_for_markdown(&sentences::risk::title(risk))
     )
 }
 
@@ -124,7 +130,7 @@ fn risk_title(risk: &Risk) -> String {
 pub(super) fn write_risk(
     risk: &Risk,
     advice: &Advice,
-    access: &Access,
+    access: &ClusterAccess,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let source = risk
@@ -135,24 +141,25 @@ pub(super) fn write_risk(
     lines::write_wrapped(
         "\n  ",
         "  ",
-        &escape_sentence(&sentences::risk::remediation(risk)),
+        &escape_sentence_for_markdown(&sentences::risk::remediation(risk)),
         out,
     )?;
-    if let Some(stop) = sentences::preflight::stop_note_for_risk(risk).filter(|_| advice.has_preflight_check)
+    if let Some(stop) =
+        sentences::preflight::note_if_risk_fails_preflight(risk).filter(|_| advice.has_preflight_check)
     {
-        lines::write_wrapped("  ", "  ", &escape_sentence(&stop), out)?;
+        lines::write_wrapped("  ", "  ", &escape_sentence_for_markdown(&stop), out)?;
     }
-    let verify = sentences::risk::command_to_verify_risk(risk, &access.kubectl_flags());
+    let verify = sentences::risk::command_to_verify_risk(risk, &access.kubectl_connection_flags());
     verify
         .iter()
-        .try_for_each(|command| lines::write_shell_block(&access.block(command), out))
+        .try_for_each(|command| lines::write_shell_block(&access.guarded_kubectl_command(command), out))
 }
 
 fn step_heading(plan: &Plan, step: &Step, advice: &StepAdvice) -> String {
     let what = match step.kind {
         StepKind::Hop if step.workloads.is_empty() => "the control plane".to_owned(),
         StepKind::Hop => "the control plane and kube-proxy".to_owned(),
-        StepKind::Kubelets => nodes_for_heading(advice),
+        StepKind::Kubelets => pools_and_node_count_for_heading(advice),
         StepKind::KubeProxy => "kube-proxy".to_owned(),
         StepKind::ControlPlane => {
             (step.component.map_or("control plane components", Component::name)).to_owned()
@@ -167,15 +174,18 @@ fn step_heading(plan: &Plan, step: &Step, advice: &StepAdvice) -> String {
     let window = step.window.filter(|_| plan.windows > 1);
     let window =
         window.map_or_default(|number| format!(" (maintenance window {number} of {})", plan.windows));
-    let to = advice.patch().map(|patch| patch.to.as_str()).or(advice.release());
+    let to = advice
+        .range_if_patch_only()
+        .map(|patch| patch.to.as_str())
+        .or(advice.installed_target_patch());
     let to = to.map_or_else(|| step.to.to_string(), str::to_owned);
     format!("{verb} {what} to {to}{window}")
 }
 
 /// The nodes of a step, for its heading: `pool gpu (2 nodes)`. Only their number is given if the pools' names are too
 /// long, or are not what the checkboxes show.
-fn nodes_for_heading(advice: &StepAdvice) -> String {
-    let nodes = count(advice.pools().iter().map(PoolMove::nodes).sum(), "node");
+fn pools_and_node_count_for_heading(advice: &StepAdvice) -> String {
+    let nodes = count_with_noun(advice.pools().iter().map(PoolMove::nodes).sum(), "node");
     let names: Option<Vec<&str>> = advice.pools().iter().map(PoolMove::name).collect();
     let are_joined = advice
         .tasks()
@@ -189,21 +199,25 @@ fn nodes_for_heading(advice: &StepAdvice) -> String {
     }
 }
 
-/// Writes what the step does besides its tasks, and whether it can be undone.
+/// Writes what a runbook's reader must know about a step besides its commands: which other nodes it replaces, whether it can
+/// be rolled back, and its notes.
 fn write_side_effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> io::Result<()> {
     if step.reason == Reason::FinishHop {
         write_paragraph("This completes an upgrade that is under way.", out)?;
     }
     if let Some(nodes) = advice.replaced() {
         write_paragraph(
-            &format!("**{}.**", escape_sentence(&replaced_nodes_note(nodes, NAMES))),
+            &format!(
+                "**{}.**",
+                escape_sentence_for_markdown(&replaced_nodes_note(nodes, NAMES))
+            ),
             out,
         )?;
     }
     let is_final = advice.is_final()
-        || advice.platform_not_supporting_rollback().is_some()
+        || advice.platform_name_if_rollback_unsupported().is_some()
         || matches!(step.going_back, Some(GoingBack::NotPossible { .. }));
-    match rollback_cost(step, advice) {
+    match rollback_cost_phrase(step, advice) {
         Some(cost) if is_final => write_paragraph(&format!("**This step {cost}.**"), out)?,
         Some(cost) => write_paragraph(&format!("This step {cost}."), out)?,
         None => {}
@@ -216,15 +230,18 @@ fn write_side_effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> 
             _ => "Note:",
         };
         write_paragraph(
-            &format!("{label} {}.", escape_sentence(&sentences::note(note, NAMES))),
+            &format!(
+                "{label} {}.",
+                escape_sentence_for_markdown(&sentences::step_note_text(note, NAMES))
+            ),
             out,
         )?;
     }
     Ok(())
 }
 
-/// The title of a task's checkbox: its subject, versions and deadline.
-fn task_title((step, advice): (&Step, &StepAdvice), task: &Task, no_pool_label: &str) -> String {
+/// The title of a task's checkbox: what the task upgrades, from and to which version, and why, such as "needed before 1.36".
+fn task_checkbox_title((step, advice): (&Step, &StepAdvice), task: &Task, no_pool_label: &str) -> String {
     let subject = match (task.subject(), task.pool()) {
         (Subject::Cluster | Subject::ControlPlane, _) => "Control plane".to_owned(),
         (Subject::Node(name), _) => format!("Node {name}"),
@@ -240,15 +257,15 @@ fn task_title((step, advice): (&Step, &StepAdvice), task: &Task, no_pool_label: 
             Subject::Pool if moves.nodes() < moves.of() => {
                 facts.push(of(moves.nodes(), moves.of(), "node"));
             }
-            Subject::Pool | Subject::Pools(_) => facts.push(count(moves.nodes(), "node")),
+            Subject::Pool | Subject::Pools(_) => facts.push(count_with_noun(moves.nodes(), "node")),
             _ => {}
         }
-        facts.push(pool_versions(moves));
+        facts.push(pool_version_change_text(moves));
         // The title of the page has the target.
         let is_on_the_way =
             matches!(moves.reason(), Reason::FinishNodes { .. }) && moves.needed_before().is_none();
-        facts.extend((!is_on_the_way).then(|| why_pool_moves(moves)));
-    } else if step.raises_minor() && matches!(task.subject(), Subject::Component(_)) {
+        facts.extend((!is_on_the_way).then(|| why_pool_is_upgraded(moves)));
+    } else if step.raises_apiserver_minor() && matches!(task.subject(), Subject::Component(_)) {
         // An add-on may come from another minor than the control plane.
         facts.push(format!("to {}", step.to));
     } else {
@@ -257,7 +274,7 @@ fn task_title((step, advice): (&Step, &StepAdvice), task: &Task, no_pool_label: 
             (StepKind::KubeProxy, Subject::ControlPlane | Subject::Node(_)) => "kube-proxy ",
             _ => "",
         };
-        facts.push(format!("{whose}{}", step_versions(step, advice)));
+        facts.push(format!("{whose}{}", step_version_change_text(step, advice)));
         if let Reason::BeforeHop { hop, .. } = step.reason {
             facts.push(format!("needed before {hop}"));
         }
@@ -265,7 +282,7 @@ fn task_title((step, advice): (&Step, &StepAdvice), task: &Task, no_pool_label: 
     facts.retain(|fact| !fact.is_empty());
     format!(
         "**{}**: {}",
-        escape_sentence(subject.trim_end()),
-        escape_sentence(&facts.join(", "))
+        escape_sentence_for_markdown(subject.trim_end()),
+        escape_sentence_for_markdown(&facts.join(", "))
     )
 }

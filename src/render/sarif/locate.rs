@@ -7,7 +7,7 @@ use crate::render::escape::visible;
 use crate::render::locations::Locations;
 use crate::report::Report;
 
-/// Finds the location of objects.
+/// Finds the file and line that a SARIF result gives for a node or a pod.
 pub(super) struct Locator<'a> {
     places: Locations<'a>,
     /// The name of the cluster as a path segment.
@@ -22,21 +22,21 @@ impl<'a> Locator<'a> {
         }
     }
 
-    /// The place of the first object that is in a dump; without one, a path for the group of objects that is the same
-    /// in every run.
-    pub(super) fn location<'o>(
+    /// The file and line of the first of `objects` that is in a dump. If none is, it is a made-up path for
+    /// `fallback_object_name` that is the same in every run.
+    pub(super) fn location_of_first_object_in_dump<'o>(
         &self,
-        common: &str,
+        fallback_object_name: &str,
         mut objects: impl Iterator<Item = &'o String>,
     ) -> [Location; 1] {
-        let (uri, line) = match objects.find_map(|object| self.places.place_of(object)) {
+        let (uri, line) = match objects.find_map(|object| self.places.file_location_of(object)) {
             Some(place) => (file_uri(&place.file), place.line),
-            None => (self.stable_pseudo_path(common), 1),
+            None => (self.placeholder_path_for_object(fallback_object_name), 1),
         };
-        [location_in_file(uri, line, common)]
+        [location_in_file(uri, line, fallback_object_name)]
     }
 
-    fn stable_pseudo_path(&self, object: &str) -> String {
+    fn placeholder_path_for_object(&self, object: &str) -> String {
         let (kind, name) = object.split_once('/').unwrap_or(("component", object));
         format!(
             "cluster/{}/{kind}/{}.yaml",
@@ -47,10 +47,10 @@ impl<'a> Locator<'a> {
 }
 
 /// A SARIF location at a line of a file. Code scanning requires a file, and shows no other kind of location.
-fn location_in_file(uri: String, line: u64, object: &str) -> Location {
-    let (kind, name) = match object.split_once('/') {
+fn location_in_file(uri: String, line: u64, object_name: &str) -> Location {
+    let (kind, name) = match object_name.split_once('/') {
         Some((_, name)) => ("resource", name),
-        None => ("module", object),
+        None => ("module", object_name),
     };
     Location {
         physical_location: Physical {
@@ -61,7 +61,7 @@ fn location_in_file(uri: String, line: u64, object: &str) -> Location {
         },
         logical_locations: vec![Logical {
             name: visible(name).into_owned(),
-            fully_qualified_name: visible(object).into_owned(),
+            fully_qualified_name: visible(object_name).into_owned(),
             kind,
         }],
     }

@@ -13,8 +13,8 @@ use crate::inventory::gap::Gap;
 use crate::policy::rules::{self, Rule};
 use crate::render::escape::{self, visible};
 use crate::render::sentences;
-use crate::report::{GateCause, Judgement, Report, Severity};
-use crate::risks::{CHECKS, Check};
+use crate::report::{GateFailureCause, Judgement, Report, Severity};
+use crate::risks::{CHECKS, RiskCheck};
 
 pub(in crate::render) fn write(report: &Judgement, out: &mut dyn Write) -> io::Result<()> {
     escape::write_json(&build_log(report, &Locator::new(report)), out)
@@ -41,13 +41,13 @@ fn build_log<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> Log<'a> {
             invocations: [Invocation {
                 // After a successful run, code scanning closes every alert that has no result in it.
                 execution_successful: !report.not_assessed.iter().any(|gap| gap.required)
-                    && report.unchecked_that_fail_gate().next().is_none(),
+                    && report.skipped_checks_failing_gate().next().is_none(),
                 exit_code: report.gate.exit_code,
                 tool_execution_notifications: report
                     .not_assessed
                     .iter()
-                    .map(|gap| gap_notification(locator, gap, report))
-                    .chain(other_gate_cause_notifications(report, locator))
+                    .map(|gap| missing_data_notification(locator, gap, report))
+                    .chain(notifications_for_unreported_gate_failures(report, locator))
                     .collect(),
             }],
             results: results::all_results(report, locator),
@@ -56,7 +56,7 @@ fn build_log<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> Log<'a> {
     }
 }
 
-/// The properties of the run.
+/// The property bag of the SARIF run: the verdict, the target, the policy, and what was assumed, accepted or excluded.
 fn run_properties(report: &Judgement) -> serde_json::Value {
     json!({
         "verdict": report.verdict.name(),
@@ -65,8 +65,8 @@ fn run_properties(report: &Judgement) -> serde_json::Value {
         "policy": report.policy.name,
         "serverVersion": report.server_version,
         "summary": visible(&sentences::verdict_line(report)),
-        "gate": visible(&sentences::gate_description(report)),
-        "gateCauses": report.gate_causes().map(|it| visible(it.key())).collect::<std::collections::BTreeSet<_>>(),
+        "gate": visible(&sentences::gate_result_and_exit_code_text(report)),
+        "gateCauses": report.gate_failure_causes().map(|it| visible(it.finding_or_risk_key())).collect::<std::collections::BTreeSet<_>>(),
         "scope": sentences::SCOPE,
         "assumed": report.assumed.iter().map(|assumed| visible(&sentences::assumed(assumed)).into_owned()).collect::<Vec<_>>(),
         "accepted": sentences::lines_of_waivers_in_force(report).iter().map(|line| visible(line).into_owned()).collect::<Vec<_>>(),
@@ -88,13 +88,16 @@ fn rule_descriptor(rule: &Rule) -> Descriptor {
     }
 }
 
-fn risk_descriptor(check: &Check, report: &Judgement) -> Descriptor {
+fn risk_descriptor(check: &RiskCheck, report: &Judgement) -> Descriptor {
     let sources = (check.sources)();
     Descriptor {
         id: check.key,
         short_description: message_text(check.what),
         full_description: message_text(check.why),
-        help: message_text(sentences::risk::remedy_for_check(check, report.risks())),
+        help: message_text(sentences::risk::general_remedy_for_risk_kind(
+            check,
+            report.risks(),
+        )),
         help_uri: sources
             .first()
             .map_or(env!("CARGO_PKG_REPOSITORY"), |source| source.url),
@@ -104,37 +107,41 @@ fn risk_descriptor(check: &Check, report: &Judgement) -> Descriptor {
     }
 }
 
-/// The notifications for the causes of a failing gate that are neither a result nor a gap.
-fn other_gate_cause_notifications(report: &Judgement, locator: &Locator<'_>) -> Vec<Notification> {
-    let messages = report.gate_causes().filter_map(|cause| match cause {
-        GateCause::Left(_) | GateCause::AllLeaving | GateCause::UnknownPatch(_) => {
-            Some(with_full_stop(&sentences::whole_headline(report)).into_owned())
+/// SARIF notifications for the reasons of a failed check that no other result or notification reports: an unfinished
+/// upgrade, an unknown patch version, or drains that were not checked.
+fn notifications_for_unreported_gate_failures(
+    report: &Judgement,
+    locator: &Locator<'_>,
+) -> Vec<Notification> {
+    let messages = report.gate_failure_causes().filter_map(|cause| match cause {
+        GateFailureCause::Left(_) | GateFailureCause::AllLeaving | GateFailureCause::UnknownPatch(_) => {
+            Some(with_full_stop(&sentences::unshortened_headline(report)).into_owned())
         }
-        GateCause::Drains(unchecked) => {
+        GateFailureCause::Drains(unchecked) => {
             let verify = sentences::risk::command_to_check_by_hand(unchecked, &report.source.kubectl_flags);
-            let commands = verify_and_grant_text(
+            let commands = verify_and_grant_commands_text(
                 Some(verify),
                 sentences::risk::commands_to_grant_missing_access(unchecked),
                 report,
             );
             Some(format!(
                 "{}{commands}",
-                with_full_stop(&sentences::risk::unchecked(unchecked))
+                with_full_stop(&sentences::risk::what_was_not_checked_and_why(unchecked))
             ))
         }
-        GateCause::Finding(_) | GateCause::Gap(_) | GateCause::Risk(_) => None,
+        GateFailureCause::Finding(_) | GateFailureCause::Gap(_) | GateFailureCause::Risk(_) => None,
     });
     let mut messages: Vec<String> = messages.collect();
     messages.dedup();
     let notification = |message: &String| Notification {
         level: "error",
         message: message_text(message),
-        locations: locator.location("cluster", std::iter::empty::<&String>()),
+        locations: locator.location_of_first_object_in_dump("cluster", std::iter::empty::<&String>()),
     };
     messages.iter().map(notification).collect()
 }
 
-fn gap_notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notification {
+fn missing_data_notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notification {
     let sentences::GapText {
         title,
         reason,
@@ -147,10 +154,10 @@ fn gap_notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notifi
         verify,
         grant,
     } = sentences::gap_texts_for_report(gap, report);
-    let commands = verify_and_grant_text(verify, grant, report);
+    let commands = verify_and_grant_commands_text(verify, grant, report);
     let shown = objects
         .iter()
-        .take(sentences::count_of_items_to_list(
+        .take(sentences::how_many_items_to_show(
             objects.len() + more_objects,
             NAMES,
         ))
@@ -165,14 +172,18 @@ fn gap_notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notifi
             "not assessed ({title}): {}{shown}{commands}",
             with_full_stop(&reason)
         )),
-        locations: locator.location("cluster", objects.iter()),
+        locations: locator.location_of_first_object_in_dump("cluster", objects.iter()),
     }
 }
 
 /// The end of a message about what was not read: the commands that verify it by hand and that grant access.
-fn verify_and_grant_text(verify: Option<String>, grant: Option<String>, report: &Report) -> String {
-    let verify = verify.map(|verify| format!(" Verify: {verify}"));
-    let grant = grant.map(|grant| {
+fn verify_and_grant_commands_text(
+    verify_command: Option<String>,
+    grant_commands: Option<String>,
+    report: &Report,
+) -> String {
+    let verify = verify_command.map(|verify| format!(" Verify: {verify}"));
+    let grant = grant_commands.map(|grant| {
         format!(
             " {} {grant}",
             sentences::sentence_above_grant_commands(&report.source)

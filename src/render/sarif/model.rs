@@ -8,10 +8,10 @@ use crate::render::escape::visible;
 use crate::render::lazy_list::LazyList;
 use crate::report::Severity;
 
-/// How many names a text or a list contains; the others are counted.
+/// How many names, versions or titles a SARIF message or property lists at most.
 pub(super) const NAMES: usize = 10;
 
-/// Defines the parts of the format that are used.
+/// Defines structs for the SARIF objects that this tool writes, which serialize with field names in camel case.
 macro_rules! sarif {
     ($($(#[$meta:meta])* struct $name:ident $(<$life:lifetime>)? { $($(#[$field_meta:meta])* $field:ident: $type:ty,)* })*) => {$(
         $(#[$meta])*

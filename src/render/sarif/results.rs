@@ -16,25 +16,25 @@ use crate::policy::rules;
 use crate::render::escape::visible;
 use crate::render::lazy_list::LazyList;
 use crate::render::sentences;
-use crate::report::{FindingRow, GateCause, Judgement, NodeRow, Severity};
+use crate::report::{FindingRow, GateFailureCause, Judgement, NodeRow, Severity};
 use crate::risks::{CHECKS, Risk};
 
-/// The subject of a result.
+/// What a SARIF result is about: a pool, a component or the whole cluster.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Place<'a> {
+enum ResultSubject<'a> {
     /// The nodes of a pool; `None` for nodes without one.
     Pool(Option<&'a str>),
-    /// A component, or the whole cluster.
-    Whole(&'static str),
+    /// A component by its name, or `cluster` for the whole cluster.
+    ComponentOrCluster(&'static str),
 }
 
-impl Place<'_> {
-    /// The name for the logical location and the fingerprint.
+impl ResultSubject<'_> {
+    /// The name of the subject, such as `pool/gpu`, for the logical location and the fingerprint of a SARIF result.
     fn object_name(self) -> String {
         match self {
             Self::Pool(Some(pool)) => format!("pool/{pool}"),
             Self::Pool(None) => "nodes".to_owned(),
-            Self::Whole(component) => component.to_owned(),
+            Self::ComponentOrCluster(component) => component.to_owned(),
         }
     }
 
@@ -43,17 +43,17 @@ impl Place<'_> {
         match self {
             Self::Pool(Some(pool)) => format!("pool {pool}: "),
             Self::Pool(None) => "nodes outside of pools: ".to_owned(),
-            Self::Whole(_) => String::new(),
+            Self::ComponentOrCluster(_) => String::new(),
         }
     }
 }
 
-enum Found<'a> {
-    Findings(Place<'a>, Vec<&'a FindingRow>),
+enum ResultSource<'a> {
+    Findings(ResultSubject<'a>, Vec<&'a FindingRow>),
     Risk(&'a Risk),
 }
 
-/// All results, in the order of the findings and then of the risks.
+/// All SARIF results of the report: first those for findings, then those for risks.
 pub(super) fn all_results<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> LazyList<'a, SarifResult> {
     let mut pools: BTreeMap<Option<&str>, Vec<&NodeRow>> = BTreeMap::new();
     let mut listed: BTreeMap<&str, &NodeRow> = BTreeMap::new();
@@ -69,14 +69,15 @@ pub(super) fn all_results<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -
             Some(finding.clone())
         }
     };
-    let mut results: Vec<(Place<'_>, Vec<&FindingRow>)> = Vec::new();
+    let mut results: Vec<(ResultSubject<'_>, Vec<&FindingRow>)> = Vec::new();
     let mut known = BTreeMap::new();
     for finding in &report.findings {
         let rows = finding.nodes.iter().filter_map(|node| listed.get(node.as_str()));
         let rows = rows.filter(|_| finding.is_about_nodes());
-        let mut places: BTreeSet<Place<'_>> = rows.map(|row| Place::Pool(row.pool.as_deref())).collect();
+        let mut places: BTreeSet<ResultSubject<'_>> =
+            rows.map(|row| ResultSubject::Pool(row.pool.as_deref())).collect();
         let component = finding.rule.component.map_or("cluster", Component::name);
-        places.extend(whole(finding).map(|_| Place::Whole(component)));
+        places.extend(whole(finding).map(|_| ResultSubject::ComponentOrCluster(component)));
         for place in places {
             let index = *known.entry((finding.rule, place)).or_insert_with(|| {
                 results.push((place, Vec::new()));
@@ -87,25 +88,27 @@ pub(super) fn all_results<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -
     }
     let results = results
         .into_iter()
-        .map(|(place, findings)| Found::Findings(place, findings));
-    let results: Vec<Found<'a>> = results.chain(report.risks().iter().map(Found::Risk)).collect();
+        .map(|(place, findings)| ResultSource::Findings(place, findings));
+    let results: Vec<ResultSource<'a>> = results
+        .chain(report.risks().iter().map(ResultSource::Risk))
+        .collect();
     // SARIF wants the list of suppressions in all results of a run, or in none.
     let has_waivers = sentences::waivers_in_force(report).next().is_some();
     LazyList::from_owned(results, move |found| {
         let (place, findings) = match found {
-            Found::Findings(place, findings) => (place, findings),
-            Found::Risk(risk) => return risk_result(report, locator, risk, has_waivers),
+            ResultSource::Findings(place, findings) => (place, findings),
+            ResultSource::Risk(risk) => return result_for_risk(report, locator, risk, has_waivers),
         };
         let parts = findings
             .iter()
             .filter_map(|&finding| match (place, &finding.evidence) {
                 // The finding about a pair concerns one node, and there may be thousands, so it is not copied.
                 (_, Evidence::Pair(_)) => Some(Cow::Borrowed(finding)),
-                (Place::Pool(pool), _) => finding.of_nodes(&pools[pool]).map(Cow::Owned),
-                (Place::Whole(_), _) => whole(finding).map(Cow::Owned),
+                (ResultSubject::Pool(pool), _) => finding.of_nodes(&pools[pool]).map(Cow::Owned),
+                (ResultSubject::ComponentOrCluster(_), _) => whole(finding).map(Cow::Owned),
             });
         let parts: Vec<Cow<'_, FindingRow>> = parts.collect();
-        findings_result(
+        result_for_findings(
             report,
             locator,
             *place,
@@ -115,13 +118,14 @@ pub(super) fn all_results<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -
     })
 }
 
-/// The result for several findings of the same rule. A skipped minor version is an error with `--fail-on-skip`.
-fn findings_result(
+/// The SARIF result for the findings of one rule about one subject. With `--fail-on-skip`, the finding that the target skips
+/// a minor version is an error.
+fn result_for_findings(
     report: &Judgement,
     locator: &Locator<'_>,
-    place: Place<'_>,
+    subject: ResultSubject<'_>,
     findings: &[&FindingRow],
-    has_waivers: bool,
+    run_has_waivers: bool,
 ) -> SarifResult {
     let first = &findings[0];
     let rule = first.rule;
@@ -131,9 +135,9 @@ fn findings_result(
         findings.iter().copied().flat_map(names).collect()
     };
     let nodes = of(|finding| &finding.nodes);
-    let object = place.object_name();
+    let object = subject.object_name();
     let failing = findings.iter().copied().filter(|it| it.fails_gate);
-    let run_out = waivers::expired_waivers_text(report, failing.map(GateCause::Finding));
+    let run_out = waivers::expired_waivers_text(report, failing.map(GateFailureCause::Finding));
     SarifResult {
         rule_id: rule.key(),
         rule_index: rules::ALL
@@ -142,25 +146,26 @@ fn findings_result(
             .unwrap_or_default(),
         level: level_of_severity(
             report
-                .failing_skip_in(first)
+                .path_if_finding_fails_on_skipped_minors(first)
                 .map_or(severity, |_| Severity::Blocker),
         ),
         message: message_text(&format!(
             "{}{}{run_out}",
-            place.message_prefix(),
+            subject.message_prefix(),
             findings_message(findings)
         )),
-        locations: locator.location(&object, objects_to_locate(findings, &nodes).iter()),
+        locations: locator
+            .location_of_first_object_in_dump(&object, affected_pod_and_node_names(findings, &nodes).iter()),
         partial_fingerprints: Fingerprints {
             primary_location_line_hash: format!("{:016x}:1", fnv1a(&format!("{}\n{object}", rule.key()))),
         },
-        suppressions: has_waivers.then(|| waivers::suppressions_of_findings(report, findings)),
+        suppressions: run_has_waivers.then(|| waivers::suppressions_of_findings(report, findings)),
         properties: json!({
             "severity": severity.name(),
             "component": rule.component.map(Component::name),
-            "pool": match place {
-                Place::Pool(pool) => pool.map(visible),
-                Place::Whole(_) => None,
+            "pool": match subject {
+                ResultSubject::Pool(pool) => pool.map(visible),
+                ResultSubject::ComponentOrCluster(_) => None,
             },
             "firstNodes": nodes.iter().take(NAMES).collect::<Vec<_>>(),
             "nodeCount": nodes.len(),
@@ -173,7 +178,12 @@ fn findings_result(
 }
 
 /// The result for a risk. It is a warning, or an error if the risk fails the gate (`--fail-on-risk`, and not accepted).
-fn risk_result(report: &Judgement, locator: &Locator<'_>, risk: &Risk, has_waivers: bool) -> SarifResult {
+fn result_for_risk(
+    report: &Judgement,
+    locator: &Locator<'_>,
+    risk: &Risk,
+    run_has_waivers: bool,
+) -> SarifResult {
     let own = CHECKS.iter().position(|check| check.key == risk.key());
     let severity = if risk.fails_gate() {
         Severity::Blocker
@@ -186,12 +196,14 @@ fn risk_result(report: &Judgement, locator: &Locator<'_>, risk: &Risk, has_waive
         .first()
         .map_or_else(|| "cluster".to_owned(), |pool| format!("pool/{pool}"));
     let (line, title) = (
-        sentences::risk::line(risk),
+        sentences::risk::title_with_step_numbers(risk),
         sentences::risk::title_without_nodes(risk),
     );
     let run_out = waivers::expired_waivers_text(
         report,
-        risk.fails_gate().then_some(GateCause::Risk(risk)).into_iter(),
+        risk.fails_gate()
+            .then_some(GateFailureCause::Risk(risk))
+            .into_iter(),
     );
     SarifResult {
         rule_id: risk.key(),
@@ -202,11 +214,11 @@ fn risk_result(report: &Judgement, locator: &Locator<'_>, risk: &Risk, has_waive
             with_full_stop(&line),
             sentences::risk::remediation(risk)
         )),
-        locations: locator.location(&object, nodes.iter()),
+        locations: locator.location_of_first_object_in_dump(&object, nodes.iter()),
         partial_fingerprints: Fingerprints {
             primary_location_line_hash: format!("{:016x}:1", fnv1a(&format!("{}\n{title}", risk.key()))),
         },
-        suppressions: has_waivers.then(|| waivers::suppressions_of_risk(report, risk)),
+        suppressions: run_has_waivers.then(|| waivers::suppressions_of_risk(report, risk)),
         properties: json!({
             "accepted": risk.is_accepted(),
             "steps": risk.steps(),
@@ -241,7 +253,7 @@ fn findings_message(findings: &[&FindingRow]) -> String {
 }
 
 /// The objects of these findings to look up in a dump: first the pods of instances, then the nodes.
-fn objects_to_locate(findings: &[&FindingRow], nodes: &BTreeSet<&String>) -> Vec<String> {
+fn affected_pod_and_node_names(findings: &[&FindingRow], nodes: &BTreeSet<&String>) -> Vec<String> {
     let subjects = findings.iter().flat_map(|finding| match &finding.evidence {
         Evidence::Behind(behind) => behind.groups.iter().flat_map(|group| &group.subjects).collect(),
         Evidence::Newer(newer) => newer.groups.iter().flat_map(|group| &group.subjects).collect(),

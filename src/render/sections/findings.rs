@@ -2,36 +2,43 @@
 
 use std::borrow::Cow;
 
-use super::{Context, Depth, Fact, Item, Mark, Note, Section};
+use super::{DetailLevel, ItemMarker, LabelledDetail, Note, Section, SectionBuilder, SectionItem};
 use crate::inventory::gap::Gap;
 use crate::platforms::Offered;
-use crate::render::sentences::{self, Blockers};
+use crate::render::sentences::{self, UpgradeBlockers};
 use crate::render::terminal_style::Paint;
 use crate::report::{Evidence, FindingRow, Mode, Source};
 use crate::risks::{Risk, Unchecked};
 
-/// Up to this many findings about the kubelet and kube-proxy of one node are shown separately. More are merged.
+/// Each node whose kubelet and kube-proxy are too far apart has a finding of its own. More than this many are merged into
+/// one item.
 const OWN_PAIRS: usize = 8;
 /// How many nodes the detail of a finding names.
 const NAMED: usize = 5;
 const POOLS: usize = 4;
 
-impl<'a> Context<'a, '_> {
+impl<'a> SectionBuilder<'a, '_> {
     pub(super) fn findings_section(&self) -> Option<Section<'a>> {
         let report = self.report;
-        let is_told = |finding: &&FindingRow| !self.depth.is_brief() || sentences::is_always_shown(finding);
+        let is_told = |finding: &&FindingRow| {
+            !self.depth.is_briefest() || sentences::is_shown_without_details_flag(finding)
+        };
         let is_shown = |finding: &&FindingRow| {
-            finding.nodes.is_empty() || finding.nodes.iter().any(|node| self.shown.covers_node(node))
+            finding.nodes.is_empty()
+                || finding
+                    .nodes
+                    .iter()
+                    .any(|node| self.shown.selection_includes_node(node))
         };
         let (shown, others): (Vec<_>, Vec<_>) = report.findings.iter().filter(is_told).partition(is_shown);
         let are_pairs = |a: &&FindingRow, b: &&FindingRow| {
             a.severity == b.severity && [a, b].iter().all(|it| matches!(it.evidence, Evidence::Pair(_)))
         };
         let runs = shown.chunk_by(are_pairs).flat_map(|run| {
-            let is_merged = self.depth.is_brief() || run.len() > OWN_PAIRS;
+            let is_merged = self.depth.is_briefest() || run.len() > OWN_PAIRS;
             run.chunks(if is_merged { run.len() } else { 1 })
         });
-        let items: Vec<Item<'_>> = runs.map(|run| self.finding_item(run)).collect();
+        let items: Vec<SectionItem<'_>> = runs.map(|run| self.finding_item(run)).collect();
         let mut notes: Vec<Note> = sentences::lines_of_waivers_in_force(report)
             .into_iter()
             .map(Note::from)
@@ -40,15 +47,17 @@ impl<'a> Context<'a, '_> {
             notes.push(Note {
                 text: format!(
                     "{} of other nodes not shown",
-                    sentences::count(others.len(), "finding")
+                    sentences::count_with_noun(others.len(), "finding")
                 ),
                 paint: Some(Paint::Faint),
             });
         }
         (!items.is_empty() || !notes.is_empty()).then(|| Section {
-            is_repetition: self.depth.is_brief()
+            is_repetition: self.depth.is_briefest()
                 && notes.is_empty()
-                && shown.iter().all(|it| sentences::is_in_headline(report, it)),
+                && shown
+                    .iter()
+                    .all(|it| sentences::is_finding_stated_in_headline(report, it)),
             title: "Findings",
             noun: "finding",
             items,
@@ -57,54 +66,71 @@ impl<'a> Context<'a, '_> {
         })
     }
 
-    /// The item for one finding, or for many findings about pairs of kubelet and kube-proxy together.
-    fn finding_item(&self, run: &[&'a FindingRow]) -> Item<'a> {
-        let first = run[0];
-        let (mut text, key, nodes) = if let [one] = run {
+    /// The list item for one finding, or for the merged findings of all nodes whose kubelet and kube-proxy are too far
+    /// apart.
+    fn finding_item(&self, merged_findings: &[&'a FindingRow]) -> SectionItem<'a> {
+        let first = merged_findings[0];
+        let (mut text, key, nodes) = if let [one] = merged_findings {
             (
                 sentences::title(&one.evidence),
                 one.key.as_str(),
                 Cow::Borrowed(one.nodes.as_slice()),
             )
         } else {
-            let pairs = run.iter().filter_map(|finding| match &finding.evidence {
-                Evidence::Pair(pair) => Some(pair),
-                _ => None,
-            });
-            let title = sentences::pairs_title(&pairs.collect::<Vec<_>>(), self.report.summary().judged);
+            let pairs = merged_findings
+                .iter()
+                .filter_map(|finding| match &finding.evidence {
+                    Evidence::Pair(pair) => Some(pair),
+                    _ => None,
+                });
+            let title =
+                sentences::kubelet_proxy_skew_title(&pairs.collect::<Vec<_>>(), self.report.summary().judged);
             (
                 title,
                 first.rule.key(),
-                run.iter().flat_map(|finding| finding.nodes.clone()).collect(),
+                merged_findings
+                    .iter()
+                    .flat_map(|finding| finding.nodes.clone())
+                    .collect(),
             )
         };
         // The first line and the path name the pools of these blockers already.
-        let covered = self.shown.covered_nodes(&nodes);
-        let names_its_node = run.len() == 1 && matches!(first.evidence, Evidence::Pair(_));
+        let covered = self.shown.filter_to_selection(&nodes);
+        let names_its_node = merged_findings.len() == 1 && matches!(first.evidence, Evidence::Pair(_));
         if let Evidence::LeftBehind(left) = &first.evidence {
-            text = format!("{text}: {}", sentences::left_behind_nodes(left, NAMED));
-        } else if !covered.is_empty() && !Blockers::covers_finding(first) && !names_its_node {
-            text = format!("{text}: {}", self.pools.pool_names_of(&covered, POOLS));
+            text = format!(
+                "{text}: {}",
+                sentences::nodes_missing_from_rollout_text(left, NAMED)
+            );
+        } else if !covered.is_empty()
+            && !UpgradeBlockers::is_kubelet_or_proxy_blocker(first)
+            && !names_its_node
+        {
+            text = format!("{text}: {}", self.pools.comma_separated_pools_of(&covered, POOLS));
         }
         let facts = match first.evidence {
-            _ if !self.depth.is_brief() => self.finding_facts(run, nodes),
+            _ if !self.depth.is_briefest() => self.finding_details(merged_findings, nodes),
             // A platform's offer of a rollback would promise too much without its conditions.
             Evidence::PlatformOffer(offer) if offer.offered != Offered::No => {
-                vec![Fact::Text("", sentences::detail(&first.evidence))]
+                vec![LabelledDetail::Text("", sentences::detail(&first.evidence))]
             }
             _ => Vec::new(),
         };
-        Item {
-            mark: Mark::Finding(first.severity),
+        SectionItem {
+            mark: ItemMarker::Finding(first.severity),
             text,
             key: Some(key),
             facts,
         }
     }
 
-    fn finding_facts(&self, run: &[&'a FindingRow], nodes: Cow<'a, [String]>) -> Vec<Fact<'a>> {
-        let first = run[0];
-        let detail = |finding: &&FindingRow| match run {
+    fn finding_details(
+        &self,
+        merged_findings: &[&'a FindingRow],
+        nodes: Cow<'a, [String]>,
+    ) -> Vec<LabelledDetail<'a>> {
+        let first = merged_findings[0];
+        let detail = |finding: &&FindingRow| match merged_findings {
             [_] => sentences::detail(&finding.evidence),
             _ => format!(
                 "{}: {}",
@@ -112,19 +138,28 @@ impl<'a> Context<'a, '_> {
                 sentences::detail(&finding.evidence)
             ),
         };
-        let mut facts: Vec<Fact<'_>> = run
+        let mut facts: Vec<LabelledDetail<'_>> = merged_findings
             .iter()
             .take(NAMED)
-            .map(|it| Fact::Text("", detail(it)))
+            .map(|it| LabelledDetail::Text("", detail(it)))
             .collect();
-        if self.depth.is_complete() && nodes.len() > NAMED {
-            facts.push(Fact::Names("nodes", nodes));
+        if self.depth.shows_commands_and_full_lists() && nodes.len() > NAMED {
+            facts.push(LabelledDetail::Names("nodes", nodes));
         }
-        if self.depth.is_complete() && run.len() == 1 && !first.versions.is_empty() {
-            facts.push(Fact::Names("versions", first.versions.as_slice().into()));
+        if self.depth.shows_commands_and_full_lists()
+            && merged_findings.len() == 1
+            && !first.versions.is_empty()
+        {
+            facts.push(LabelledDetail::Names(
+                "versions",
+                first.versions.as_slice().into(),
+            ));
         }
-        facts.push(Fact::Text("fix", sentences::remedy(first.rule, &first.evidence)));
-        let mut steps: Vec<usize> = run
+        facts.push(LabelledDetail::Text(
+            "fix",
+            sentences::remedy(first.rule, &first.evidence),
+        ));
+        let mut steps: Vec<usize> = merged_findings
             .iter()
             .flat_map(|finding| finding.steps.iter().copied())
             .collect();
@@ -132,22 +167,26 @@ impl<'a> Context<'a, '_> {
         steps.dedup();
         if !steps.is_empty() {
             let label = if steps.len() == 1 { "step" } else { "steps" };
-            facts.push(Fact::Text(label, sentences::numbers(&steps)));
+            facts.push(LabelledDetail::Text(label, sentences::numbers_as_ranges(&steps)));
         }
         facts.extend(
             first
                 .citations
                 .iter()
-                .map(|citation| Fact::Link("source", citation)),
+                .map(|citation| LabelledDetail::Link("source", citation)),
         );
         facts
     }
 
     pub(super) fn risks_section(&self) -> Option<Section<'a>> {
         let is_shown = |risk: &&Risk| {
-            risk.nodes().is_empty() || risk.nodes().iter().any(|node| self.shown.covers_node(node))
+            risk.nodes().is_empty()
+                || risk
+                    .nodes()
+                    .iter()
+                    .any(|node| self.shown.selection_includes_node(node))
         };
-        let items: Vec<Item<'_>> = self
+        let items: Vec<SectionItem<'_>> = self
             .report
             .risks()
             .iter()
@@ -162,15 +201,15 @@ impl<'a> Context<'a, '_> {
         })
     }
 
-    fn risk_item(&self, risk: &'a Risk) -> Item<'a> {
+    fn risk_item(&self, risk: &'a Risk) -> SectionItem<'a> {
         let steps = match risk.steps() {
             [] => None,
             [one] => Some(format!("step {one}")),
-            many => Some(format!("steps {}", sentences::numbers(many))),
+            many => Some(format!("steps {}", sentences::numbers_as_ranges(many))),
         };
         let accepted = risk.is_accepted().then(|| "accepted".to_owned());
         let may_pass = sentences::risk::retry_hint(risk)
-            .filter(|_| self.depth.is_brief())
+            .filter(|_| self.depth.is_briefest())
             .map(str::to_owned);
         let remarks: Vec<String> = steps.into_iter().chain(accepted.or(may_pass)).collect();
         let remarks = if remarks.is_empty() {
@@ -179,62 +218,70 @@ impl<'a> Context<'a, '_> {
             format!(" ({})", remarks.join("; "))
         };
         let mut facts = Vec::new();
-        if !self.depth.is_brief() {
-            facts.push(Fact::Text("fix", sentences::risk::remediation(risk)));
+        if !self.depth.is_briefest() {
+            facts.push(LabelledDetail::Text("fix", sentences::risk::remediation(risk)));
             let verify = sentences::risk::command_to_verify_risk(risk, &self.report.source.kubectl_flags);
-            facts.extend(verify.map(|command| Fact::Command("verify", command.into())));
+            facts.extend(verify.map(|command| LabelledDetail::Command("verify", command.into())));
             facts.extend(
                 risk.citations()
                     .iter()
-                    .map(|citation| Fact::Link("source", citation)),
+                    .map(|citation| LabelledDetail::Link("source", citation)),
             );
         }
-        Item {
-            mark: Mark::Risk,
+        SectionItem {
+            mark: ItemMarker::Risk,
             text: sentences::risk::title(risk) + &remarks,
             key: Some(risk.key()),
             facts,
         }
     }
 
-    fn unchecked_item(&self, unchecked: &Unchecked) -> Item<'a> {
+    fn item_for_skipped_risk_check(&self, unchecked: &Unchecked) -> SectionItem<'a> {
         let flags = &self.report.source.kubectl_flags;
-        let verify = Fact::Command(
+        let verify = LabelledDetail::Command(
             "verify",
             sentences::risk::command_to_check_by_hand(unchecked, flags).into(),
         );
-        let facts = [verify].into_iter().chain(grant_facts(
+        let facts = [verify].into_iter().chain(details_with_grant_commands(
             sentences::risk::commands_to_grant_missing_access(unchecked),
             &self.report.source,
         ));
-        let is_required = self.report.is_required(unchecked);
-        let facts = facts.filter(|_| is_required || !self.depth.is_brief()).collect();
-        Item {
+        let is_required = self.report.gate_fails_on_skipped_check(unchecked);
+        let facts = facts
+            .filter(|_| is_required || !self.depth.is_briefest())
+            .collect();
+        SectionItem {
             mark: if is_required {
-                Mark::Required
+                ItemMarker::Required
             } else {
-                Mark::Optional
+                ItemMarker::Optional
             },
-            text: sentences::risk::unchecked(unchecked),
+            text: sentences::risk::what_was_not_checked_and_why(unchecked),
             key: None,
             facts,
         }
     }
 
-    pub(super) fn gaps_section(&self) -> Option<Section<'a>> {
+    pub(super) fn not_assessed_section(&self) -> Option<Section<'a>> {
         let report = self.report;
-        let in_headline = sentences::headline_gap(report);
+        let in_headline = sentences::missing_data_named_in_headline(report);
         let is_new = |gap: &&Gap| {
-            !self.depth.is_brief() || !sentences::is_covered_by_first_or_last_lines(gap, report, in_headline)
+            !self.depth.is_briefest()
+                || !sentences::is_explained_in_headline_or_footer(gap, report, in_headline)
         };
-        let items: Vec<Item<'_>> = {
+        let items: Vec<SectionItem<'_>> = {
             let gaps = report
                 .not_assessed
                 .iter()
                 .filter(is_new)
-                .map(|gap| self.gap_item(gap));
-            gaps.chain(report.unchecked().iter().map(|it| self.unchecked_item(it)))
-                .collect()
+                .map(|gap| self.missing_data_item(gap));
+            gaps.chain(
+                report
+                    .unchecked()
+                    .iter()
+                    .map(|it| self.item_for_skipped_risk_check(it)),
+            )
+            .collect()
         };
         (!items.is_empty()).then(|| Section {
             title: "Not assessed",
@@ -244,44 +291,47 @@ impl<'a> Context<'a, '_> {
         })
     }
 
-    fn gap_item(&self, gap: &Gap) -> Item<'a> {
+    fn missing_data_item(&self, gap: &Gap) -> SectionItem<'a> {
         let source = &self.report.source;
         let text = sentences::gap_texts_for_report(gap, self.report);
         let mark = if gap.required {
-            Mark::Required
+            ItemMarker::Required
         } else {
-            Mark::Optional
+            ItemMarker::Optional
         };
-        let for_dump =
-            sentences::command_for_dump(&gap.reason, self.report).filter(|_| source.mode == Mode::Files);
+        let for_dump = sentences::command_to_complete_dump(&gap.reason, self.report)
+            .filter(|_| source.mode == Mode::Files);
         let verify = match for_dump {
-            Some(command) => Some(Fact::Command("add", command.into())),
-            None => text.verify.map(|command| Fact::Command("verify", command.into())),
+            Some(command) => Some(LabelledDetail::Command("add", command.into())),
+            None => text
+                .verify
+                .map(|command| LabelledDetail::Command("verify", command.into())),
         };
-        if self.depth == Depth::Screen {
+        if self.depth == DetailLevel::Screen {
             // An optional gap changes nothing, so its command is a detail.
             let verify = verify.filter(|_| text.grant.is_none());
-            let facts = grant_facts(text.grant, source)
+            let facts = details_with_grant_commands(text.grant, source)
                 .chain(verify)
                 .filter(|_| gap.required)
                 .collect();
-            return Item {
+            return SectionItem {
                 mark,
-                text: sentences::report_specific_reason(&gap.reason, self.report)
-                    .unwrap_or_else(|| sentences::gap_brief(&gap.reason)),
+                text: sentences::reason_with_report_specific_advice(&gap.reason, self.report)
+                    .unwrap_or_else(|| sentences::brief_missing_data_reason(&gap.reason)),
                 key: None,
                 facts,
             };
         }
-        let objects = (!text.objects.is_empty()).then(|| Fact::Names("objects", text.objects.into()));
-        let more =
-            (text.more_objects > 0).then(|| Fact::Text("and", sentences::more(text.more_objects, "object")));
+        let objects =
+            (!text.objects.is_empty()).then(|| LabelledDetail::Names("objects", text.objects.into()));
+        let more = (text.more_objects > 0)
+            .then(|| LabelledDetail::Text("and", sentences::n_more_phrase(text.more_objects, "object")));
         let facts = [objects, more, verify]
             .into_iter()
             .flatten()
-            .chain(grant_facts(text.grant, source))
+            .chain(details_with_grant_commands(text.grant, source))
             .collect();
-        Item {
+        SectionItem {
             mark,
             text: text.reason,
             key: None,
@@ -290,11 +340,14 @@ impl<'a> Context<'a, '_> {
     }
 }
 
-fn grant_facts<'a>(commands: Option<String>, source: &Source) -> impl Iterator<Item = Fact<'a>> {
+fn details_with_grant_commands<'a>(
+    commands: Option<String>,
+    source: &Source,
+) -> impl Iterator<Item = LabelledDetail<'a>> {
     commands.into_iter().flat_map(|commands| {
         [
-            Fact::Text("fix", sentences::sentence_above_grant_commands(source)),
-            Fact::Command("grant", commands.into()),
+            LabelledDetail::Text("fix", sentences::sentence_above_grant_commands(source)),
+            LabelledDetail::Command("grant", commands.into()),
         ]
     })
 }

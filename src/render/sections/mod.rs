@@ -8,10 +8,10 @@ mod plan;
 
 use std::borrow::Cow;
 
-use super::node_rows::Shown;
-use super::sentences::{self, Pools, StepLine};
-use super::sign_of;
+use super::node_rows::ShownNodes;
+use super::sentences::{self, PoolsOfNodes, StepLine};
 use super::terminal_style::Paint;
+use super::verdict_symbol;
 use crate::report::{Judgement, Severity, Verdict};
 
 /// The title of the checklist that comes before the first step.
@@ -19,24 +19,24 @@ pub(super) const BEFORE: &str = "Before you start";
 
 /// How much detail the sections have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Depth {
-    /// The table: only what decides the next action.
+pub(super) enum DetailLevel {
+    /// The default terminal output, which has only what decides the next action.
     Screen,
-    /// The table with `--details`: everything.
+    /// The terminal output with `--details`, which has everything.
     Details,
-    /// Markdown: reasons and remedies, but no commands and no long lists.
+    /// A Markdown comment, which has reasons and remedies, but no commands and no long lists.
     Comment,
-    /// HTML: all that a change ticket needs.
+    /// The HTML page, which has all that a change ticket needs, including commands and complete lists of nodes.
     Page,
 }
 
-impl Depth {
-    pub(super) fn is_brief(self) -> bool {
+impl DetailLevel {
+    pub(super) fn is_briefest(self) -> bool {
         self == Self::Screen
     }
 
     /// Whether the commands of steps and complete lists of nodes are shown.
-    fn is_complete(self) -> bool {
+    fn shows_commands_and_full_lists(self) -> bool {
         matches!(self, Self::Details | Self::Page)
     }
 }
@@ -44,36 +44,37 @@ impl Depth {
 #[derive(Default)]
 pub(super) struct Section<'a> {
     pub(super) title: &'static str,
-    /// The noun for one item of the section, such as "finding".
+    /// The noun with which items that do not fit are counted: "finding" in "and 3 more findings".
     pub(super) noun: &'static str,
-    /// Whether the section only repeats the first line of the report.
+    /// Whether the section says nothing that the first line of the report does not, so that a terminal may omit it.
     pub(super) is_repetition: bool,
-    /// The text after the title.
-    pub(super) summary: Vec<Part>,
-    pub(super) facts: Vec<Fact<'a>>,
-    pub(super) items: Vec<Item<'a>>,
+    /// The pieces of the summary that follows the section's title.
+    pub(super) summary: Vec<SummaryPart>,
+    pub(super) facts: Vec<LabelledDetail<'a>>,
+    pub(super) items: Vec<SectionItem<'a>>,
     pub(super) steps: Vec<PlanStep<'a>>,
     pub(super) notes: Vec<Note>,
 }
 
-/// A part of a summary. In the path, a verdict and its reason follow the text.
-pub(super) struct Part {
+/// A piece of the text after a section's title. In the upgrade path it is a minor version, with its verdict and what
+/// blocks it.
+pub(super) struct SummaryPart {
     pub(super) text: String,
     pub(super) verdict: Option<Verdict>,
     pub(super) reason: String,
 }
 
-/// A finding, a risk or a gap in a section.
-pub(super) struct Item<'a> {
-    pub(super) mark: Mark,
+/// One entry in the list of a section: a finding, a risk, or something that was not assessed.
+pub(super) struct SectionItem<'a> {
+    pub(super) mark: ItemMarker,
     pub(super) text: String,
-    /// The key that a waiver and `explain` take.
+    /// The key of the finding or risk, by which a waiver or `kubectl skew explain` refers to it.
     pub(super) key: Option<&'a str>,
-    pub(super) facts: Vec<Fact<'a>>,
+    pub(super) facts: Vec<LabelledDetail<'a>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Mark {
+pub(super) enum ItemMarker {
     Finding(Severity),
     Risk,
     Required,
@@ -81,16 +82,17 @@ pub(super) enum Mark {
 }
 
 pub(super) struct PlanStep<'a> {
-    /// The step's number, such as "2", or a range such as "2–14" for steps that share their lines.
+    /// The step's number, such as "2", or a range such as "2–14" for steps that are shown as one entry.
     pub(super) numbers: String,
     pub(super) lines: Vec<StepLine>,
-    pub(super) facts: Vec<Fact<'a>>,
+    pub(super) facts: Vec<LabelledDetail<'a>>,
 }
 
-/// A detail with its label, which may be empty.
-pub(super) enum Fact<'a> {
+/// A detail below a finding, a step or a section title, such as a remedy, a command or a link. The first field is its
+/// label, such as "fix", which may be empty.
+pub(super) enum LabelledDetail<'a> {
     Text(&'static str, String),
-    /// The pool or node that the next facts are about.
+    /// A heading that names the pool or node to which the details after it apply.
     Subject(&'static str, String),
     /// A text of the runbook, with its [markup](super::markup).
     Instruction(&'static str, String),
@@ -112,7 +114,7 @@ impl Section<'_> {
     }
 }
 
-impl From<String> for Part {
+impl From<String> for SummaryPart {
     fn from(text: String) -> Self {
         Self {
             text,
@@ -128,7 +130,7 @@ impl From<String> for Note {
     }
 }
 
-impl Mark {
+impl ItemMarker {
     pub(super) const fn word(self) -> &'static str {
         match self {
             Self::Finding(severity) => severity.name(),
@@ -148,70 +150,74 @@ impl Mark {
     }
 }
 
-/// The values from which all sections of a report are made.
-struct Context<'a, 'r> {
+/// Builds the sections of a report. It holds the report, the selected nodes, the pools and the level of detail.
+struct SectionBuilder<'a, 'r> {
     report: &'a Judgement,
-    shown: &'r Shown<'r>,
-    pools: Pools<'a>,
-    depth: Depth,
+    shown: &'r ShownNodes<'r>,
+    pools: PoolsOfNodes<'a>,
+    depth: DetailLevel,
 }
 
 /// The sections of a report that are not empty. A terminal is read from its end and a document from its start, so the
 /// plan is last on a terminal and early in a document.
-pub(super) fn all_sections<'a>(report: &'a Judgement, shown: &Shown<'_>, depth: Depth) -> Vec<Section<'a>> {
-    let pools = Pools::new(&report.nodes);
-    let context = Context {
+pub(super) fn all_sections<'a>(
+    report: &'a Judgement,
+    shown: &ShownNodes<'_>,
+    detail_level: DetailLevel,
+) -> Vec<Section<'a>> {
+    let pools = PoolsOfNodes::new(&report.nodes);
+    let context = SectionBuilder {
         report,
         shown,
         pools,
-        depth,
+        depth: detail_level,
     };
     let (path, findings, gaps, plan) = (
-        context.path_section(),
+        context.upgrade_path_section(),
         context.findings_section(),
-        context.gaps_section(),
+        context.not_assessed_section(),
         context.plan_section(),
     );
     let (risks, before, after) = (
         context.risks_section(),
-        context.before_section(),
+        context.before_you_start_section(),
         context.afterwards_section(),
     );
-    let sections = match depth {
-        Depth::Screen | Depth::Details => [path, findings, gaps, risks, before, plan, after],
-        Depth::Comment | Depth::Page => [path, risks, before, plan, after, gaps, findings],
+    let sections = match detail_level {
+        DetailLevel::Screen | DetailLevel::Details => [path, findings, gaps, risks, before, plan, after],
+        DetailLevel::Comment | DetailLevel::Page => [path, risks, before, plan, after, gaps, findings],
     };
     sections.into_iter().flatten().collect()
 }
 
-/// The sign before the first line of a document.
-pub(crate) fn sign(report: &Judgement) -> &'static str {
+/// The symbol (✓, ✗, ! or ?) that stands before a report's first line.
+pub(crate) fn headline_symbol(report: &Judgement) -> &'static str {
     match Paint::of_headline(report) {
-        Paint::Bad => sign_of(Verdict::Blocked),
+        Paint::Bad => verdict_symbol(Verdict::Blocked),
         Paint::Limit => "!",
-        Paint::Newer => sign_of(Verdict::Unknown),
-        _ => sign_of(report.verdict),
+        Paint::Newer => verdict_symbol(Verdict::Unknown),
+        _ => verdict_symbol(report.verdict),
     }
 }
 
-/// What a document says below its first line: that the cluster is not the real one, which drains were not checked,
-/// what decided the gate, and what to do after STOP.
+/// The notices below the first line of a Markdown or HTML report: names that did not fit into that line, assumptions and
+/// exclusions, drains that were not checked, what decided the exit code, and what to do after a failed `--preflight`.
 pub(super) fn notices_below_headline(report: &Judgement) -> Vec<String> {
-    let mut notices = sentences::first_lines(report).1;
-    notices.extend(sentences::impossible_assumptions(report));
+    let mut notices = sentences::headline_and_overflow_lines(report).1;
+    notices.extend(sentences::warnings_for_too_new_assumptions(report));
     notices.extend(report.assumed.iter().map(sentences::assumed));
     notices.extend(report.excluded.iter().map(sentences::excluded_nodes_text));
-    notices.extend(sentences::drains_outside_plan(report).map(str::to_owned));
-    notices.extend(sentences::gate_outcome(report));
-    let what_to_do = sentences::preflight::advice_after_stop(report);
+    notices.extend(sentences::note_on_limits_of_drain_check(report).map(str::to_owned));
+    notices.extend(sentences::what_decided_gate_text(report));
+    let what_to_do = sentences::preflight::advice_for_failed_preflight(report);
     notices.extend((!what_to_do.is_empty()).then(|| what_to_do.join(" ")));
     notices
 }
 
 /// Where the report comes from, and by which policy and flags it was checked.
-pub(super) fn source_facts(report: &Judgement) -> Vec<Fact<'_>> {
+pub(super) fn report_origin_details(report: &Judgement) -> Vec<LabelledDetail<'_>> {
     let (source, control_plane) = (&report.source, &report.control_plane);
-    let text = |label, text: Option<String>| text.map(|text| Fact::Text(label, text));
+    let text = |label, text: Option<String>| text.map(|text| LabelledDetail::Text(label, text));
     let server = sentences::server(report);
     let server = source
         .api_server
@@ -219,7 +225,7 @@ pub(super) fn source_facts(report: &Judgement) -> Vec<Fact<'_>> {
         .map_or_else(|| server.clone(), |address| format!("{server} at {address}"));
     let live = control_plane
         .running
-        .map(|running| format!("{} live", sentences::count(running, "kube-apiserver")));
+        .map(|running| format!("{} live", sentences::count_with_noun(running, "kube-apiserver")));
     let compatible = control_plane
         .min_compatibility
         .map(|minor| format!("minCompatibility {minor}"));
@@ -232,7 +238,7 @@ pub(super) fn source_facts(report: &Judgement) -> Vec<Fact<'_>> {
     let skipped = (source.skipped > 0).then(|| {
         format!(
             "{} without a Kubernetes object",
-            sentences::count(source.skipped, "file")
+            sentences::count_with_noun(source.skipped, "file")
         )
     });
     let kubectl = report
@@ -240,13 +246,13 @@ pub(super) fn source_facts(report: &Judgement) -> Vec<Fact<'_>> {
         .as_ref()
         .and_then(|kubectl| kubectl.version.as_deref());
     let facts = [
-        (!source.files.is_empty()).then(|| Fact::Names("files", source.files.as_slice().into())),
+        (!source.files.is_empty()).then(|| LabelledDetail::Names("files", source.files.as_slice().into())),
         text("skipped", skipped),
         text("taken", source.captured_at.clone()),
         text("server", Some(server.collect::<Vec<_>>().join(", "))),
         text("kubectl", kubectl.map(|raw| sentences::version(raw).to_owned())),
         text("policy", Some(format!("{}{detected}", report.policy.name))),
-        Some(Fact::Link("source", &report.policy.source)),
+        Some(LabelledDetail::Link("source", &report.policy.source)),
         text("gate", Some(sentences::exit_code_explanation(report))),
     ];
     facts.into_iter().flatten().collect()

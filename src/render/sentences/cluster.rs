@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use super::numbers::{age_phrase, count, names};
+use super::numbers::{age_phrase, count_with_noun, names};
 use crate::inventory::component::{Component, InstanceSource};
 use crate::inventory::platform::Mark;
 use crate::inventory::release::Release;
@@ -29,37 +29,39 @@ pub fn cluster(source: &Source) -> String {
 }
 
 /// The second line of a report: "prod-eu · EKS · control plane 1.35.3 · 14 nodes".
-pub(crate) fn cluster_summary_parts(report: &Report) -> Vec<String> {
+pub(crate) fn cluster_summary_line_parts(report: &Report) -> Vec<String> {
     let taken = report
         .source
         .age_seconds
         .map(|seconds| format!("taken {}", age_phrase(seconds)));
-    cluster_parts_without_age(report)
+    cluster_summary_without_dump_age(report)
         .into_iter()
         .chain(taken)
         .collect()
 }
 
 /// When a dump was taken: "dump taken 2026-11-03 09:30 UTC". A document is read later, when an age would be wrong.
-pub(in crate::render) fn dump_time(report: &Report) -> Option<String> {
+pub(in crate::render) fn dump_taken_at_text(report: &Report) -> Option<String> {
     let taken: Timestamp = report.source.captured_at.as_ref()?.parse().ok()?;
     Some(format!("dump taken {}", taken.strftime(TIME)))
 }
 
 /// When a live cluster was read: "read 2026-11-03 09:30 UTC".
-pub(in crate::render) fn read_time(report: &Judgement) -> Option<String> {
+pub(in crate::render) fn cluster_read_at_text(report: &Judgement) -> Option<String> {
     Some(format!("read {}", report.read_at.0?.strftime(TIME)))
 }
 
-/// The parts of a report's second line ([`cluster_summary_parts`]) without the age of a dump.
-pub(in crate::render) fn cluster_parts_without_age(report: &Report) -> Vec<String> {
+/// The parts of a report's second line ([`cluster_summary_line_parts`]) without the age of a dump.
+pub(in crate::render) fn cluster_summary_without_dump_age(report: &Report) -> Vec<String> {
     let (source, control_plane) = (&report.source, &report.control_plane);
     let platform = report.platform.as_ref().map(|found| found.platform);
     let version = match (control_plane.oldest, control_plane.newest) {
         (Some(oldest), Some(newest)) if oldest < newest => {
             Some(format!("{oldest}–{newest}, upgrade under way"))
         }
-        (_, Some(minor)) => Some(apiserver_releases(report, minor).unwrap_or_else(|| minor.to_string())),
+        (_, Some(minor)) => {
+            Some(apiserver_version_range_text(report, minor).unwrap_or_else(|| minor.to_string()))
+        }
         (_, None) => None,
     };
     let policy = match PolicyChoice::named(&report.policy.name) {
@@ -72,24 +74,27 @@ pub(in crate::render) fn cluster_parts_without_age(report: &Report) -> Vec<Strin
     };
     let parts = [
         Some(short_cluster_name(source)),
-        report.platform_for_advice().known_title().map(str::to_owned),
+        report
+            .platform_for_upgrade_instructions()
+            .known_title()
+            .map(str::to_owned),
         version.map(|version| format!("control plane {version}")),
-        (!report.nodes.is_empty()).then(|| count(report.nodes.len(), "node")),
+        (!report.nodes.is_empty()).then(|| count_with_noun(report.nodes.len(), "node")),
         policy,
     ];
     parts.into_iter().flatten().collect()
 }
 
-/// The releases of the kube-apiservers: "1.34.3", or "1.34.0–1.34.3" while they differ. If a binary is above `minor`:
-/// "1.35.2, emulating 1.34".
-fn apiserver_releases(report: &Report, minor: Minor) -> Option<String> {
+/// The releases of the kube-apiservers: "1.34.3", or "1.34.0–1.34.3" while they differ. If a binary is above
+/// `effective_minor`: "1.35.2, emulating 1.34".
+fn apiserver_version_range_text(report: &Report, effective_minor: Minor) -> Option<String> {
     let instances = report.control_plane.instances.iter();
     let own = instances.filter(|it| it.component == Component::KubeApiserver && it.judged);
     let releases = own.filter_map(|it| {
-        let release = Release::of_image(&it.version.as_ref()?.parse().ok()?);
+        let release = Release::of_image_tag(&it.version.as_ref()?.parse().ok()?);
         // OpenShift has shipped final releases with the suffix of a pre-release.
         Some(if it.from == InstanceSource::ClusterOperator.name() {
-            release.released()
+            release.without_pre_release()
         } else {
             release
         })
@@ -100,8 +105,8 @@ fn apiserver_releases(report: &Report, minor: Minor) -> Option<String> {
     } else {
         format!("{oldest}–{newest}")
     };
-    Some(if newest.minor > minor {
-        format!("{binaries}, emulating {minor}")
+    Some(if newest.minor > effective_minor {
+        format!("{binaries}, emulating {effective_minor}")
     } else {
         binaries
     })
@@ -133,17 +138,23 @@ fn short_cluster_name(source: &Source) -> String {
 pub(crate) fn platform_evidence_text(mark: &Mark) -> String {
     match mark {
         Mark::ServerVersion(version) => format!("the server version {version}"),
-        Mark::KubeletVersion { version, node } => format!("the kubelet version {version} of node {node}"),
+        Mark::KubeletVersion { version, node } => {
+            format!("the kubelet version {version} of node {node}")
+        }
         Mark::Labels { keys: [key], node } => format!("the label {key} of node {node}"),
-        Mark::Labels { keys, node } => format!("the labels {} of node {node}", keys.join(" and ")),
+        Mark::Labels { keys, node } => {
+            format!("the labels {} of node {node}", keys.join(" and "))
+        }
         Mark::NodeAnnotation { key, node } => format!("the annotation {key} of node {node}"),
         Mark::PodAnnotation { key, pod } => format!("the annotation {key} of pod {pod}"),
-        Mark::OsImage { os_image, node } => format!("the operating system {os_image} of node {node}"),
+        Mark::OsImage { os_image, node } => {
+            format!("the operating system {os_image} of node {node}")
+        }
     }
 }
 
 /// The minor versions of the kube-apiservers: "1.36", or "1.36–1.37" while they differ.
-pub(crate) fn span(oldest: Option<Minor>, newest: Option<Minor>) -> Option<String> {
+pub(crate) fn minor_range_text(oldest: Option<Minor>, newest: Option<Minor>) -> Option<String> {
     match (oldest, newest) {
         (Some(oldest), Some(newest)) if oldest == newest => Some(oldest.to_string()),
         (Some(oldest), Some(newest)) => Some(format!("{oldest}–{newest}")),
@@ -152,7 +163,7 @@ pub(crate) fn span(oldest: Option<Minor>, newest: Option<Minor>) -> Option<Strin
     }
 }
 
-/// The server's version: that of `/version`, else the minors of the kube-apiservers that were found.
+/// The API server's version as text: that of `/version`, or else the minor versions of the kube-apiservers that were found.
 pub fn server(report: &Report) -> String {
     let reported = report
         .server_version
@@ -160,7 +171,7 @@ pub fn server(report: &Report) -> String {
         .map(|raw| version(raw).to_owned());
     let control_plane = &report.control_plane;
     reported
-        .or_else(|| span(control_plane.oldest, control_plane.newest))
+        .or_else(|| minor_range_text(control_plane.oldest, control_plane.newest))
         .unwrap_or_else(|| "version unknown".to_owned())
 }
 
@@ -173,7 +184,7 @@ pub fn version(raw: &str) -> &str {
 }
 
 /// The version of a control-plane instance.
-pub(crate) fn instance_version(row: &InstanceRow) -> String {
+pub(crate) fn instance_version_text(row: &InstanceRow) -> String {
     let binary = match (&row.version, &row.image) {
         (Some(raw), _) => version(raw).to_owned(),
         (None, Some(image)) => format!("? ({image})"),
@@ -190,9 +201,9 @@ pub(crate) fn instance_version(row: &InstanceRow) -> String {
     format!("{binary}{emulated}{own}")
 }
 
-/// The source of an instance's version.
-pub(crate) fn instance_source(from: &str) -> &str {
-    match from {
+/// The words for where the version of a control plane instance was read, such as "its pod" for the key `pod`.
+pub(crate) fn version_source_label(source_key: &str) -> &str {
+    match source_key {
         "version" => "/version",
         "told" => "--server-version",
         "pod" => "its pod",

@@ -1,12 +1,12 @@
 //! Writes the texts of a finding from its evidence: the title, the numbers with the broken limit, and the remedy.
 
-use super::cluster::span;
-use super::numbers::{count, join_with_and, names, of, with_thousands_separators};
+use super::cluster::minor_range_text;
+use super::numbers::{count_with_noun, join_with_and, names, of, with_thousands_separators};
 use super::rollback;
-use super::subjects::{NAMES, count_affected, join_with_semicolons, subject_names};
+use super::subjects::{NAMES, affected_count_text_and_is_one, join_with_semicolons, subject_names};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
-use crate::lists::grouped;
+use crate::lists::group_by_key_in_first_seen_order;
 use crate::policy::evidence::{
     Behind, Client, Evidence, Group, LeftBehind, Limit, Newer, NoLegalPlan, Nodes, Pair, Runtime, SetBy,
     Spread,
@@ -18,22 +18,23 @@ use crate::{
     report::{FindingRow, Report},
 };
 
-/// Names the nodes that a rollout list leaves behind. The text follows the finding's title, so the nodes that block
-/// first come first.
-pub(in crate::render) fn left_behind_nodes(left: &LeftBehind, at_most: usize) -> String {
+/// Names the nodes below the target that `--rollout` does not list. The text follows the finding's title, so the nodes
+/// that block the earliest minor version come first.
+pub(in crate::render) fn nodes_missing_from_rollout_text(left: &LeftBehind, max_names: usize) -> String {
     let mut by_minor = left.refused.iter().map(|(_, nodes)| nodes);
-    let first = by_minor.next().map_or_default(|nodes| names(nodes, at_most));
+    let first = by_minor.next().map_or_default(|nodes| names(nodes, max_names));
     match &by_minor.flatten().collect::<Vec<_>>()[..] {
         [] => first,
-        later => format!("{first}; later also {}", names(later, at_most)),
+        later => format!("{first}; later also {}", names(later, max_names)),
     }
 }
 
-/// The title of a finding: one line with the numbers.
+/// The title of a finding, in one line: "2 of 6 kubelets would be too old for 1.37".
 pub fn title(evidence: &Evidence) -> String {
     match evidence {
         Evidence::Behind(behind) => {
-            let (who, is_one) = count_affected(behind.component, &behind.groups, behind.judged);
+            let (who, is_one) =
+                affected_count_text_and_is_one(behind.component, &behind.groups, behind.judged);
             match (behind.is_ahead, is_one) {
                 (true, _) => format!("{who} would be too old for {}", behind.apiserver),
                 (false, true) => format!("{who} is too old for kube-apiserver {}", behind.apiserver),
@@ -41,7 +42,7 @@ pub fn title(evidence: &Evidence) -> String {
             }
         }
         Evidence::Newer(newer) => {
-            let (who, is_one) = count_affected(newer.component, &newer.groups, newer.judged);
+            let (who, is_one) = affected_count_text_and_is_one(newer.component, &newer.groups, newer.judged);
             let are = if is_one { "is" } else { "are" };
             format!("{who} {are} newer than {}", oldest_apiserver_phrase(newer))
         }
@@ -54,7 +55,7 @@ pub fn title(evidence: &Evidence) -> String {
             format!(
                 "kube-proxy {} is {} {direction} than kubelet {} on {}",
                 pair.kube_proxy,
-                minor_versions(pair.distance),
+                minor_version_count_text(pair.distance),
                 pair.kubelet,
                 pair.node
             )
@@ -65,7 +66,7 @@ pub fn title(evidence: &Evidence) -> String {
             } else {
                 ""
             };
-            let apart = minor_versions(spread.distance);
+            let apart = minor_version_count_text(spread.distance);
             format!(
                 "kube-apiservers {} to {} are {apart} apart{by}",
                 spread.oldest, spread.newest
@@ -89,11 +90,11 @@ pub fn title(evidence: &Evidence) -> String {
             let target = path.minors.last().copied().unwrap_or(from);
             format!(
                 "{target} is {} above kube-apiserver {from}",
-                minor_versions(from.distance(target))
+                minor_version_count_text(from.distance(target))
             )
         }
         Evidence::Runtime(runtime) => {
-            let nodes = count(evidence.nodes().len(), "node");
+            let nodes = count_with_noun(evidence.nodes().len(), "node");
             let run = if evidence.nodes().len() == 1 {
                 "runs"
             } else {
@@ -103,7 +104,7 @@ pub fn title(evidence: &Evidence) -> String {
             match runtime
                 .ends
                 .first()
-                .map(|(end, _)| (end.kubelet, end.is_only_announced()))
+                .map(|(end, _)| (end.kubelet, end.is_announced_but_not_enforced()))
             {
                 Some((minor, true)) => {
                     format!(
@@ -151,50 +152,50 @@ pub fn title(evidence: &Evidence) -> String {
             let matches = if unknown.len() == 1 { "matches" } else { "match" };
             format!(
                 "{} of the rollout {matches} no node",
-                count(unknown.len(), "name")
+                count_with_noun(unknown.len(), "name")
             )
         }
         Evidence::NoLegalPlan(stop) => match stop.before {
             Some(minor) => format!("no legal plan reaches {minor}"),
             None => "no legal plan reaches the target".to_owned(),
         },
-        Evidence::MustGoFirst(first) => rollback::must_go_first_title(first),
-        Evidence::TooCompatible(found) => rollback::min_compatibility_title(found),
-        Evidence::TooFarBack(found) => rollback::too_far_title(found),
-        Evidence::PlatformOffer(offer) => rollback::rollback_offer_title(offer),
+        Evidence::MustGoFirst(first) => rollback::downgrade_before_rollback_title(first),
+        Evidence::TooCompatible(found) => rollback::min_compatibility_finding_title(found),
+        Evidence::TooFarBack(found) => rollback::rollback_too_far_finding_title(found),
+        Evidence::PlatformOffer(offer) => rollback::platform_rollback_support_title(offer),
     }
 }
 
 /// The common title of the findings for all nodes whose kubelet and kube-proxy are too far apart.
-pub(crate) fn pairs_title(pairs: &[&Pair], judged: usize) -> String {
+pub(crate) fn kubelet_proxy_skew_title(pairs: &[&Pair], checked_node_count: usize) -> String {
     let furthest = pairs.iter().map(|pair| pair.distance).max().unwrap_or(0);
-    let nodes = of(pairs.len(), judged, "node");
+    let nodes = of(pairs.len(), checked_node_count, "node");
     let upto = if pairs.len() == 1 { "" } else { "up to " };
     format!(
         "kube-proxy is {upto}{} away from kubelet on {nodes}",
-        minor_versions(furthest)
+        minor_version_count_text(furthest)
     )
 }
 
-/// The detail of a finding: the numbers and the broken limit. If the limit is stricter than upstream's, it also says
-/// what upstream allows.
+/// The detail of a finding: the versions, how far apart they are, and the skew limit that they break. If the limit is
+/// stricter than upstream's, it also says what upstream allows.
 pub fn detail(evidence: &Evidence) -> String {
     match evidence {
         Evidence::Behind(behind) => join_with_semicolons(
             behind
                 .groups
                 .iter()
-                .map(|group| describe_group_behind(behind, group)),
+                .map(|group| describe_too_old_instances(behind, group)),
         ),
         Evidence::Newer(newer) => {
             let oldest = oldest_apiserver_phrase(newer);
             let component = newer.component;
             join_with_semicolons(newer.groups.iter().map(|group| {
                 let (minor, who) = (group.minor, subject_names(&group.subjects));
-                let distance = minor_versions(group.distance);
+                let distance = minor_version_count_text(group.distance);
                 format!(
                     "{component} {minor} ({who}) is {distance} newer than {oldest} {}",
-                    limit_in_brackets(&group.limit)
+                    skew_limit_in_parentheses(&group.limit)
                 )
             }))
         }
@@ -204,7 +205,7 @@ pub fn detail(evidence: &Evidence) -> String {
             format!(
                 "{} {}, either way",
                 names(pods, NAMES),
-                limit_in_brackets(allowed)
+                skew_limit_in_parentheses(allowed)
             )
         }
         Evidence::Spread(Spread {
@@ -218,7 +219,7 @@ pub fn detail(evidence: &Evidence) -> String {
             format!(
                 "{} {}",
                 join_with_semicolons(by_minor),
-                limit_in_brackets(allowed)
+                skew_limit_in_parentheses(allowed)
             )
         }
         Evidence::Client(Client { version, fitting, .. }) => {
@@ -271,35 +272,36 @@ pub fn detail(evidence: &Evidence) -> String {
                 (None, None) => "no order of upgrades keeps every state within the policy".to_owned(),
             }
         }
-        Evidence::MustGoFirst(first) => rollback::must_go_first_detail(first),
-        Evidence::TooCompatible(found) => rollback::min_compatibility_detail(found),
-        Evidence::TooFarBack(found) => rollback::too_far_detail(found),
-        Evidence::PlatformOffer(offer) => rollback::rollback_offer_detail(offer),
+        Evidence::MustGoFirst(first) => rollback::downgrade_before_rollback_detail(first),
+        Evidence::TooCompatible(found) => rollback::min_compatibility_finding_detail(found),
+        Evidence::TooFarBack(found) => rollback::rollback_too_far_finding_detail(found),
+        Evidence::PlatformOffer(offer) => rollback::platform_rollback_support_detail(offer),
     }
 }
 
-/// Why the nodes of a finding are a problem: one short line for each version, with the numbers. What `others` say about
-/// today is not repeated for the target. `on` writes " on a, b"; it is `None` in the details of a single node, which
-/// also get the first minor that is blocked.
+/// Short lines that say why a finding's nodes break the policy, one for each version: "kubelet 1.31 on a, b is 4 behind
+/// 1.35 (limit 3)". A version that `other_findings` already report as too old today is not repeated for the target.
+/// `format_node_names` writes the " on a, b". It is `None` in the view of a single node, whose lines also name the first
+/// blocked minor version.
 #[cfg(feature = "tui")]
-pub(crate) fn reasons(
+pub(crate) fn finding_reason_lines(
     report: &Report,
     finding: &FindingRow,
-    others: &[&FindingRow],
-    on: Option<&impl Fn(&[&str]) -> String>,
+    other_findings: &[&FindingRow],
+    format_node_names: Option<&impl Fn(&[&str]) -> String>,
 ) -> Vec<String> {
     let who = |component: Component, group: &Group| {
         let nodes: Vec<&str> = group.subjects.iter().map(Subject::name).collect();
         format!(
             "{component} {}{}",
             group.minor,
-            on.map_or_default(|on| on(&nodes))
+            format_node_names.map_or_default(|on| on(&nodes))
         )
     };
     match &finding.evidence {
         Evidence::Behind(behind) => {
             let is_said = |group: &Group| {
-                others.iter().any(|other| match &other.evidence {
+                other_findings.iter().any(|other| match &other.evidence {
                     Evidence::Behind(today) if !today.is_ahead && today.component == behind.component => {
                         today.groups.iter().any(|it| it.minor == group.minor)
                     }
@@ -311,15 +313,15 @@ pub(crate) fn reasons(
                 let (who, far) = (who(behind.component, group), group.distance);
                 let first = group
                     .fails_from
-                    .filter(|first| on.is_none() && *first < behind.apiserver);
+                    .filter(|first| format_node_names.is_none() && *first < behind.apiserver);
                 let blocks = first.map_or_default(|first| format!(" blocks {first}, and"));
                 let limit = match &group.limit {
                     Limit::Minors {
                         allowed, upstream, ..
                     } if allowed < upstream => {
-                        format!("({} allows {allowed})", super::limit::policy_title(report))
+                        format!("({} allows {allowed})", super::limit::policy_display_name(report))
                     }
-                    other => limit_in_brackets(other),
+                    other => skew_limit_in_parentheses(other),
                 };
                 format!("{who}{blocks} {is} {far} behind {} {limit}", behind.apiserver)
             };
@@ -343,14 +345,14 @@ pub(crate) fn reasons(
     }
 }
 
-/// What to do: the rule's own remedy, or a more precise one if the evidence has the minors.
+/// How to fix a finding: the general remedy of its rule, or a more precise one if the evidence names the minor versions.
 pub fn remedy(rule: &Rule, evidence: &Evidence) -> String {
-    if let Some(terms_if_version_chosen_by_platform) = evidence.terms_if_version_chosen_by_platform() {
+    if let Some(terms_if_version_chosen_by_platform) = evidence.cloud_manager_if_platform_picks_version() {
         return terms_if_version_chosen_by_platform.remedy.to_owned();
     }
     match evidence {
         Evidence::Behind(behind) => {
-            let required = behind.is_ahead.then(|| remedy_with_deadline(behind)).flatten();
+            let required = behind.is_ahead.then(|| remedy_for_too_old(behind)).flatten();
             let remedy = required.unwrap_or_else(|| rule.remedy.to_owned());
             if behind.fargate.is_empty() {
                 return remedy;
@@ -361,15 +363,15 @@ pub fn remedy(rule: &Rule, evidence: &Evidence) -> String {
             )
         }
         Evidence::Newer(newer) => remedy_for_too_new(newer).unwrap_or_else(|| rule.remedy.to_owned()),
-        Evidence::MustGoFirst(first) => rollback::must_go_first_remedy(first),
-        Evidence::TooFarBack(found) => rollback::too_far_remedy(found),
+        Evidence::MustGoFirst(first) => rollback::downgrade_before_rollback_remedy(first),
+        Evidence::TooFarBack(found) => rollback::rollback_too_far_finding_remedy(found),
         _ => rule.remedy.to_owned(),
     }
 }
 
 /// Names the kube-apiserver that a too new component is compared with.
-fn oldest_apiserver_phrase(newer: &Newer) -> String {
-    let Newer { oldest, newest, .. } = newer;
+fn oldest_apiserver_phrase(too_new: &Newer) -> String {
+    let Newer { oldest, newest, .. } = too_new;
     if oldest == newest {
         format!("kube-apiserver {oldest}")
     } else {
@@ -377,8 +379,8 @@ fn oldest_apiserver_phrase(newer: &Newer) -> String {
     }
 }
 
-fn describe_group_behind(behind: &Behind, group: &Group) -> String {
-    let (component, apiserver) = (behind.component, behind.apiserver);
+fn describe_too_old_instances(too_old: &Behind, group: &Group) -> String {
+    let (component, apiserver) = (too_old.component, too_old.apiserver);
     let (minor, who) = (group.minor, subject_names(&group.subjects));
     if let Limit::MinCompatibility { reported, oldest } = &group.limit {
         return format!(
@@ -386,17 +388,17 @@ fn describe_group_behind(behind: &Behind, group: &Group) -> String {
              {reported} supports"
         );
     }
-    let is = if behind.is_ahead { "would be" } else { "is" };
-    let distance = minor_versions(group.distance);
+    let is = if too_old.is_ahead { "would be" } else { "is" };
+    let distance = minor_version_count_text(group.distance);
     format!(
         "{component} {minor} ({who}) {is} {distance} behind {apiserver} {}",
-        limit_compared_with_upstream(group)
+        skew_limit_text_with_upstream_verdict(group)
     )
 }
 
-/// The limit of a group, in brackets. For a platform or custom policy it adds whether upstream accepts the group's
-/// distance.
-fn limit_compared_with_upstream(group: &Group) -> String {
+/// The skew limit that these instances break, in parentheses. If a platform or custom policy sets it, the text adds
+/// whether upstream Kubernetes would accept their skew.
+fn skew_limit_text_with_upstream_verdict(group: &Group) -> String {
     match &group.limit {
         Limit::Minors {
             upstream,
@@ -408,15 +410,15 @@ fn limit_compared_with_upstream(group: &Group) -> String {
             } else {
                 "accepts it"
             };
-            let own = limit_in_brackets(&group.limit);
+            let own = skew_limit_in_parentheses(&group.limit);
             format!("{} and {accepts})", own.trim_end_matches(')'))
         }
-        own => limit_in_brackets(own),
+        own => skew_limit_in_parentheses(own),
     }
 }
 
-/// A limit in words: `(limit 3)`, or `(limit 1 of the k0s platform policy; upstream allows 3)`.
-fn limit_in_brackets(limit: &Limit) -> String {
+/// A skew limit in words: `(limit 3)`, or `(limit 1 of the k0s platform policy; upstream allows 3)`.
+fn skew_limit_in_parentheses(limit: &Limit) -> String {
     match limit {
         Limit::Minors {
             allowed,
@@ -446,27 +448,33 @@ fn policy_name(set_by: &SetBy) -> String {
     }
 }
 
-/// The remedy that says what to upgrade before which minor of kube-apiserver, or "now" if today's are already too new.
-fn remedy_with_deadline(behind: &Behind) -> Option<String> {
+/// What to do about components that are too old: upgrade them before kube-apiserver reaches a certain minor version, or
+/// "now" if they are already too old today.
+fn remedy_for_too_old(too_old: &Behind) -> Option<String> {
     let deadline = |first: Option<Minor>| {
         first.map_or_else(
             || "now".to_owned(),
             |minor| format!("before kube-apiserver reaches {minor}"),
         )
     };
-    let when = match grouped(behind.groups.iter().map(|group| (group.fails_from, group.minor))).as_slice() {
+    let when = match group_by_key_in_first_seen_order(
+        too_old.groups.iter().map(|group| (group.fails_from, group.minor)),
+    )
+    .as_slice()
+    {
         [] => return None,
         [(first, _)] => deadline(*first),
         // Each minor has its own deadline.
         several => {
             let own = several.iter().map(|(first, minors)| {
-                let minors = span(minors.first().copied(), minors.last().copied()).unwrap_or_default();
+                let minors =
+                    minor_range_text(minors.first().copied(), minors.last().copied()).unwrap_or_default();
                 format!("{} (those at {minors})", deadline(*first))
             });
             join_with_and(&own.collect::<Vec<_>>())
         }
     };
-    Some(match behind.component {
+    Some(match too_old.component {
         Component::Kubelet => format!(
             "Upgrade the kubelets of these nodes {when}: upgrade or replace each node by the procedure of your platform. \
              Drain the node first, unless the platform does."
@@ -480,16 +488,16 @@ fn remedy_with_deadline(behind: &Behind) -> Option<String> {
 }
 
 /// What to do about components that are newer than the oldest kube-apiserver.
-fn remedy_for_too_new(newer: &Newer) -> Option<String> {
+fn remedy_for_too_new(too_new: &Newer) -> Option<String> {
     let Newer {
         component,
         oldest,
         newest,
         groups,
         ..
-    } = newer;
+    } = too_new;
     let to = groups.last()?.minor;
-    if let Some(back_to) = newer.back_to.filter(|&back_to| to > back_to) {
+    if let Some(back_to) = too_new.back_to.filter(|&back_to| to > back_to) {
         return Some(rollback::downgrade_remedy(*component, back_to));
     }
     let is_under_way = oldest < newest && to <= *newest;
@@ -518,6 +526,6 @@ fn remedy_for_too_new(newer: &Newer) -> Option<String> {
 }
 
 /// A number with its noun: `1 minor version`, `4 minor versions`.
-fn minor_versions(number: impl Into<usize>) -> String {
-    count(number.into(), "minor version")
+fn minor_version_count_text(number: impl Into<usize>) -> String {
+    count_with_noun(number.into(), "minor version")
 }

@@ -3,9 +3,9 @@
 
 use super::cluster::cluster;
 use super::headline::{headline_for_target, headline_for_today};
-use super::line::Line;
-use super::numbers::count;
-use super::pools::Pools;
+use super::line::Headline;
+use super::numbers::count_with_noun;
+use super::pools::PoolsOfNodes;
 use super::{preflight, progress, risk, verdict};
 use crate::render::escape::visible;
 use crate::report::Judgement;
@@ -13,22 +13,23 @@ use crate::report::Judgement;
 /// The first line of a report, shortened to fit a terminal: "BLOCKED for 1.37: upgrade pools gpu (2 nodes) and kafka
 /// (3 nodes) first".
 pub fn headline(report: &Judgement) -> String {
-    choose_first_line(report).fit_to_two_rows().0
+    choose_first_line(report).shortened_text_and_overflow_lines().0
 }
 
 /// The headline, and the lines below it with the names that did not fit into it.
-pub(crate) fn first_lines(report: &Judgement) -> (String, Vec<String>) {
-    choose_first_line(report).fit_to_two_rows()
+pub(crate) fn headline_and_overflow_lines(report: &Judgement) -> (String, Vec<String>) {
+    choose_first_line(report).shortened_text_and_overflow_lines()
 }
 
-/// The first line with all names, for a place that has nothing below it.
-pub(in crate::render) fn whole_headline(report: &Judgement) -> String {
+/// A report's first line with nothing cut from it, for output that cannot show the cut names on further lines.
+pub(in crate::render) fn unshortened_headline(report: &Judgement) -> String {
     choose_first_line(report).unshortened_text()
 }
 
-fn choose_first_line(report: &Judgement) -> Line {
-    let pools = Pools::new(&report.nodes);
-    let line = preflight::preflight_line(report, &pools).or_else(|| progress::progress_line(report, &pools));
+fn choose_first_line(report: &Judgement) -> Headline {
+    let pools = PoolsOfNodes::new(&report.nodes);
+    let line = preflight::preflight_line(report, &pools)
+        .or_else(|| progress::upgrade_progress_headline(report, &pools));
     let line = line.unwrap_or_else(|| match &report.target {
         Some(target) => headline_for_target(report, target, &pools),
         None => headline_for_today(report, &pools),
@@ -36,32 +37,33 @@ fn choose_first_line(report: &Judgement) -> Line {
     let risks = report.risks();
     if risks
         .iter()
-        .all(|it| line.mentions(&risk::title_without_first_letter(it)))
+        .all(|it| line.mentions(&risk::title_fragment_for_searching(it)))
     {
         line
     } else {
-        line.with_ending(&format!(" · {}", count(risks.len(), "risk")))
+        line.with_ending(&format!(" · {}", count_with_noun(risks.len(), "risk")))
     }
 }
 
 /// The line that `-q` prints: the verdict, or the answer of `--preflight` or `--verify` if one of them is given.
 pub(crate) fn verdict_line(report: &Judgement) -> String {
-    if report.preflight().is_some() || report.verified().is_some() {
-        format!("{} · {}", whole_headline(report), cluster(&report.source))
+    if report.preflight_answer().is_some() || report.verify_answer().is_some() {
+        format!("{} · {}", unshortened_headline(report), cluster(&report.source))
     } else {
         verdict::verdict(report)
     }
 }
 
-/// The text of `summary.text` in JSON. With `--verify` it stays the line of the verdict, and `progress` has that answer.
-pub(in crate::render) fn json_summary(report: &Judgement) -> String {
-    match report.preflight() {
+/// The text of `summary.text` in JSON: the answer of `--preflight`, or else the verdict line. The answer of `--verify` does
+/// not replace the verdict here, because the JSON field `progress` has it.
+pub(in crate::render) fn summary_text_for_json(report: &Judgement) -> String {
+    match report.preflight_answer() {
         Some(_) => verdict_line(report),
         None => verdict::verdict(report),
     }
 }
 
-/// The [`verdict_line`], the assumptions, exclusions, waivers and all gaps, each escaped.
+/// The verdict line, followed by a line for each assumption, exclusion, waiver and item of missing data. All are escaped.
 pub(crate) fn summary_lines(report: &Judgement) -> Vec<String> {
     let mut lines = verdict::summary(report);
     lines[0] = visible(&verdict_line(report)).into_owned();

@@ -1,37 +1,42 @@
 //! The first line of a report for people: whether the control plane may be upgraded, and what must go first. Its first
 //! words are those of the verdict line, which `verdict` writes for programs.
 
-use super::blockers::Blockers;
-use super::cluster::span;
+use super::blockers::UpgradeBlockers;
+use super::cluster::minor_range_text;
 use super::finding::title;
-use super::gap::gap_headline;
-use super::line::{Clause, Line};
-use super::numbers::{count, join_with_and, with_thousands_separators};
+use super::gap::missing_data_phrase_for_headline;
+use super::line::{Headline, HeadlineClause};
+use super::numbers::{count_with_noun, join_with_and, with_thousands_separators};
 use super::objections;
-use super::plan::platform_and_verb;
-use super::pools::{Pools, join_first_few_names};
-use super::rest::{nodes_below_goal, pending_patch_status};
-use super::rollback::rollback_offer_title;
-use super::under_way::UnderWay;
+use super::plan::platform_name_and_upgrade_verb;
+use super::pools::{PoolsOfNodes, join_first_few_names};
+use super::rest::{nodes_below_target_phrase, patch_upgrade_progress_text};
+use super::rollback::platform_rollback_support_title;
+use super::under_way::UpgradeUnderWay;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Capability, Gap, GapReason, WhyUnread};
 use crate::inventory::version::Minor;
-use crate::lists::grouped;
+use crate::lists::group_by_key_in_first_seen_order;
 use crate::plan::steps::{Reason, Step, StepKind};
-use crate::policy::rules::About;
+use crate::policy::rules::RuleTopic;
 use crate::report::{
-    AsRead, Assumed, Evidence, FindingRow, Judgement, Mode, Objection, Report, Severity, TargetAsked,
+    AsRead, Assumed, Caveat, Evidence, FindingRow, Judgement, Mode, Report, Severity, TargetAsked,
     TargetKind, Verdict,
 };
 
-/// What is wrong with the control plane. The verdict is only about versions, and must not hide it.
-pub(super) fn control_plane_down_clause(report: &Judgement) -> Option<Clause> {
+/// The part of a report's first line that says that a control plane component or node is down, if one is. The verdict is
+/// only about versions, and must not hide that.
+pub(super) fn control_plane_down_clause(report: &Judgement) -> Option<HeadlineClause> {
     report
-        .control_plane_down()
+        .first_control_plane_down_risk()
         .map(objections::control_plane_risk_clause)
 }
 
-pub(super) fn headline_for_target(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> Line {
+pub(super) fn headline_for_target(
+    report: &Judgement,
+    target: &TargetAsked,
+    pools: &PoolsOfNodes<'_>,
+) -> Headline {
     let word = report.verdict.name().to_uppercase();
     let rollback = if target.rollback().is_some() {
         "a rollback to "
@@ -46,91 +51,100 @@ pub(super) fn headline_for_target(report: &Judgement, target: &TargetAsked, pool
     let mut head = format!(
         "{word} for {rollback}{}{}",
         target.text,
-        exclusions_and_assumptions(report, even)
+        exclusions_and_assumptions_phrase(report, even)
     );
-    if let Some(free) = last_unblocked_minor(report).filter(|_| report.assumed.is_empty()) {
+    if let Some(free) = last_minor_before_blocker(report).filter(|_| report.assumed.is_empty()) {
         head = format!("{head}, free up to {free}");
     }
-    let buts: Vec<Clause> = out_of_policy_today_clause(report, pools)
+    let buts: Vec<HeadlineClause> = out_of_policy_today_clause(report, pools)
         .into_iter()
         .chain(
             report
-                .refused_rollback()
-                .map(|offer| rollback_offer_title(offer).into()),
+                .platform_statement_of_no_rollback()
+                .map(|offer| platform_rollback_support_title(offer).into()),
         )
         .collect();
-    let plain = || Line::new(format!("{head}: "));
+    let plain = || Headline::new(format!("{head}: "));
     let (line, answer) = match report.verdict {
-        Verdict::Ready => match report.objections().first() {
-            Some(Objection::ControlPlaneDown(_)) => (
-                Line::answer_with_but(&format!("{head} by version skew")),
+        Verdict::Ready => match report.caveats_to_answer().first() {
+            Some(Caveat::ControlPlaneDown(_)) => (
+                Headline::starting_with_verdict_then_but(&format!("{head} by version skew")),
                 Vec::new(),
             ),
-            Some(_) => (Line::answer_with_but(&head), Vec::new()),
+            Some(_) => (Headline::starting_with_verdict_then_but(&head), Vec::new()),
             None => {
-                let answer = effect_of_assumptions(report, pools)
-                    .unwrap_or_else(|| ready_explanation(report, target, pools));
+                let answer = how_assumptions_change_blockers(report, pools)
+                    .unwrap_or_else(|| explanation_of_ready_verdict(report, target, pools));
                 (plain(), vec![answer.into()])
             }
         },
         Verdict::Blocked => (
             plain(),
-            effect_of_assumptions(report, pools)
-                .map_or_else(|| blocked_clauses(report, pools), |it| vec![it.into()]),
+            how_assumptions_change_blockers(report, pools).map_or_else(
+                || clauses_explaining_blocked_verdict(report, pools),
+                |it| vec![it.into()],
+            ),
         ),
         Verdict::Unknown => {
-            let below = nodes_below_goal(report).filter(|_| target.kind != TargetKind::Refused);
+            let below = nodes_below_target_phrase(report).filter(|_| target.kind != TargetKind::Refused);
             let clauses = below.into_iter().chain([why_verdict_is_unknown(report)]);
-            (plain(), clauses.map(Clause::from).collect())
+            (plain(), clauses.map(HeadlineClause::from).collect())
         }
     };
-    line.with(control_plane_down_clause(report))
-        .with(answer)
-        .with(buts)
-        .with(upgrade_count_clause(report))
+    line.with_clauses(control_plane_down_clause(report))
+        .with_clauses(answer)
+        .with_clauses(buts)
+        .with_clauses(upgrade_count_clause(report))
 }
 
 /// The clause "it takes 2 control plane upgrades", if the target is more than one away. `None` also if the first
 /// upgrade is blocked, because the line is then about what blocks it.
 fn upgrade_count_clause(report: &Report) -> Option<String> {
     let upgrades = report.path.iter().filter(|hop| hop.to > hop.from).count();
-    let is_blocked_at_once = report.verdict == Verdict::Blocked && last_unblocked_minor(report).is_none();
+    let is_blocked_at_once =
+        report.verdict == Verdict::Blocked && last_minor_before_blocker(report).is_none();
     (upgrades > 1 && !is_blocked_at_once)
-        .then(|| format!("it takes {}", count(upgrades, "control plane upgrade")))
+        .then(|| format!("it takes {}", count_with_noun(upgrades, "control plane upgrade")))
 }
 
-pub(super) fn headline_for_today(report: &Judgement, pools: &Pools<'_>) -> Line {
+pub(super) fn headline_for_today(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Headline {
     let today = if report.assumed.is_empty() { " today" } else { "" };
-    let when = format!("{today}{}", exclusions_and_assumptions(report, ""));
+    let when = format!("{today}{}", exclusions_and_assumptions_phrase(report, ""));
     match report.in_policy {
-        None => Line::new(format!("UNKNOWN{}: ", exclusions_and_assumptions(report, "")))
-            .with(control_plane_down_clause(report))
-            .with([why_verdict_is_unknown(report)]),
+        None => Headline::new(format!(
+            "UNKNOWN{}: ",
+            exclusions_and_assumptions_phrase(report, "")
+        ))
+        .with_clauses(control_plane_down_clause(report))
+        .with_clauses([why_verdict_is_unknown(report)]),
         Some(true) => {
             let instead = match report.as_read().map(AsRead::out_of_policy) {
-                Some(nodes @ 1..) => format!(" ({} out of policy today)", node_count_with_verb(nodes)),
+                Some(nodes @ 1..) => format!(" ({} out of policy today)", node_count_with_is_or_are(nodes)),
                 _ => String::new(),
             };
             let answer = format!("IN POLICY{when}{instead}");
             let line = match control_plane_down_clause(report) {
-                Some(unwell) => Line::answer_with_but(&answer).with([unwell]),
-                None => Line::new(answer),
+                Some(unwell) => Headline::starting_with_verdict_then_but(&answer).with_clauses([unwell]),
+                None => Headline::new(answer),
             };
-            line.with_ending(&format!(".{}", next_minor_outlook(report, pools)))
+            line.with_ending(&format!(".{}", sentence_on_next_minor_upgrade(report, pools)))
         }
         Some(false) => {
-            if let Some(under_way) = UnderWay::if_only_cause_of_violations(report) {
+            if let Some(under_way) = UpgradeUnderWay::detect_if_sole_cause_of_violations(report) {
                 let head = format!(
                     "OUT OF POLICY{when}, until the upgrade to {} is finished: ",
                     under_way.to
                 );
-                return Line::new(head)
-                    .with(control_plane_down_clause(report))
-                    .with([under_way.progress(report)]);
+                return Headline::new(head)
+                    .with_clauses(control_plane_down_clause(report))
+                    .with_clauses([under_way.done_and_remaining_hosts_text(report)]);
             }
             let out = &report.out_today;
-            let nodes =
-                (!out.nodes.is_empty()).then(|| Blockers::out_of_policy_today(report).phrase(pools).0);
+            let nodes = (!out.nodes.is_empty()).then(|| {
+                UpgradeBlockers::out_of_policy_today(report)
+                    .phrase_and_is_plural(pools)
+                    .0
+            });
             let who: Vec<String> = nodes
                 .into_iter()
                 .chain(out.components.iter().map(ToString::to_string))
@@ -139,25 +153,25 @@ pub(super) fn headline_for_today(report: &Judgement, pools: &Pools<'_>) -> Line 
                 Some(nodes) if nodes != out.nodes.len() => {
                     format!(
                         "; {} instead of {}",
-                        count(out.nodes.len(), "node"),
+                        count_with_noun(out.nodes.len(), "node"),
                         with_thousands_separators(nodes)
                     )
                 }
                 _ => String::new(),
             };
-            let who = Clause::with_short_form(
+            let who = HeadlineClause::with_short_form(
                 join_with_and(&who) + &instead,
                 join_with_and(&out_of_policy_today_counts(report)) + &instead,
             );
-            Line::new(format!("OUT OF POLICY{when}: "))
-                .with(control_plane_down_clause(report))
-                .with([who])
+            Headline::new(format!("OUT OF POLICY{when}: "))
+                .with_clauses(control_plane_down_clause(report))
+                .with_clauses([who])
         }
     }
 }
 
 /// The last minor version that the control plane may reach without a node upgrade, if the target is blocked.
-fn last_unblocked_minor(report: &Report) -> Option<Minor> {
+fn last_minor_before_blocker(report: &Report) -> Option<Minor> {
     let free = report
         .path
         .iter()
@@ -169,8 +183,9 @@ fn last_unblocked_minor(report: &Report) -> Option<Minor> {
     (is_ahead && report.verdict == Verdict::Blocked && next.verdict == Verdict::Blocked).then_some(last.to)
 }
 
-/// The first column of the preview that is an upgrade, and its minor.
-pub(super) fn next_minor(report: &Report) -> Option<(usize, Minor)> {
+/// For a run without a target: the index in `report.columns` of the next minor version that the control plane would go to,
+/// and that version.
+pub(super) fn column_index_and_minor_of_next_upgrade(report: &Report) -> Option<(usize, Minor)> {
     let newest = report.control_plane.newest?;
     let is_under_way = report.control_plane.oldest < Some(newest);
     let mut columns = report.columns.iter().copied().enumerate();
@@ -179,27 +194,29 @@ pub(super) fn next_minor(report: &Report) -> Option<(usize, Minor)> {
 
 /// Whether a node, a controller manager or the scheduler blocks the next minor version.
 pub(in crate::render) fn is_next_minor_blocked(report: &Report) -> bool {
-    next_minor(report).is_some_and(|(column, minor)| {
-        !Blockers::in_preview_column(report, column).is_empty() || !report.managers_blocking(minor).is_empty()
+    column_index_and_minor_of_next_upgrade(report).is_some_and(|(column, minor)| {
+        !UpgradeBlockers::for_future_minor_without_target(report, column).is_empty()
+            || !report.managers_blocking_upgrade_to(minor).is_empty()
     })
 }
 
 /// The sentence about the next minor version that follows "IN POLICY", such as " No node blocks 1.37."
-fn next_minor_outlook(report: &Judgement, pools: &Pools<'_>) -> String {
-    let Some((column, minor)) = next_minor(report) else {
+fn sentence_on_next_minor_upgrade(report: &Judgement, pools: &PoolsOfNodes<'_>) -> String {
+    let Some((column, minor)) = column_index_and_minor_of_next_upgrade(report) else {
         return String::new();
     };
     if !is_next_minor_blocked(report) {
-        return match UnderWay::of(report) {
+        return match UpgradeUnderWay::detect_minor_upgrade(report) {
             Some(under_way) => format!(
                 " The upgrade to {minor} is under way: {}.",
-                under_way.progress(report)
+                under_way.done_and_remaining_hosts_text(report)
             ),
             None => format!(" No node blocks {minor}."),
         };
     }
-    let (mut who, mut is_plural) = Blockers::in_preview_column(report, column).phrase(pools);
-    let mut managers = report.managers_blocking(minor);
+    let (mut who, mut is_plural) =
+        UpgradeBlockers::for_future_minor_without_target(report, column).phrase_and_is_plural(pools);
+    let mut managers = report.managers_blocking_upgrade_to(minor);
     if !managers.is_empty() {
         managers.extend(Some(who.as_str()).filter(|it| !it.is_empty()));
         (is_plural, who) = (managers.len() > 1, join_with_and(&managers));
@@ -217,8 +234,13 @@ fn next_minor_outlook(report: &Judgement, pools: &Pools<'_>) -> String {
 
 /// The exclusions and assumptions that make the checked cluster differ from the real one: " without node/db-1 even if
 /// gpu ran 1.35".
-pub(super) fn exclusions_and_assumptions(report: &Report, words_before_assumptions: &str) -> String {
-    let by_minor = grouped(report.assumed.iter().map(|it| (it.minor, assumed_name(it))));
+pub(super) fn exclusions_and_assumptions_phrase(report: &Report, words_before_assumptions: &str) -> String {
+    let by_minor = group_by_key_in_first_seen_order(
+        report
+            .assumed
+            .iter()
+            .map(|it| (it.minor, pool_or_node_name_of_assumption(it))),
+    );
     let assumed = by_minor
         .iter()
         .map(|(minor, who)| format!("{} ran {minor}", join_first_few_names(who)));
@@ -230,7 +252,7 @@ pub(super) fn exclusions_and_assumptions(report: &Report, words_before_assumptio
     without.into_iter().chain(what_if).collect()
 }
 
-fn assumed_name(assumed: &Assumed) -> &str {
+fn pool_or_node_name_of_assumption(assumed: &Assumed) -> &str {
     let selector = assumed.selector.as_str();
     selector
         .strip_prefix("pool/")
@@ -239,7 +261,7 @@ fn assumed_name(assumed: &Assumed) -> &str {
 }
 
 /// The assumptions that the policy forbids: "gpu may not run 1.36 yet: the control plane runs 1.35".
-pub(crate) fn impossible_assumptions(report: &Report) -> Vec<String> {
+pub(crate) fn warnings_for_too_new_assumptions(report: &Report) -> Vec<String> {
     let is_too_new = |assumed: &&Assumed| {
         report.findings.iter().any(|finding| match &finding.evidence {
             Evidence::Newer(newer) => {
@@ -253,28 +275,28 @@ pub(crate) fn impossible_assumptions(report: &Report) -> Vec<String> {
             _ => false,
         })
     };
-    let runs = span(report.control_plane.oldest, report.control_plane.newest).unwrap_or_default();
+    let runs = minor_range_text(report.control_plane.oldest, report.control_plane.newest).unwrap_or_default();
     let said = |it: &Assumed| {
         format!(
             "{} may not run {} yet: the control plane runs {runs}",
-            assumed_name(it),
+            pool_or_node_name_of_assumption(it),
             it.minor
         )
     };
     report.assumed.iter().filter(is_too_new).map(said).collect()
 }
 
-/// What an assumption changes: "3 nodes block it instead of 5 (kafka remains)".
-fn effect_of_assumptions(report: &Judgement, pools: &Pools<'_>) -> Option<String> {
-    let (before, after) = report.as_read()?.blocker_counts_real_and_assumed(report)?;
-    let blockers = Blockers::of(report, None, |_| true);
+/// How `--assume` changes what blocks the target: "3 nodes block it instead of 5 (kafka remains)".
+fn how_assumptions_change_blockers(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Option<String> {
+    let (before, after) = report.as_read()?.blocking_node_counts_real_and_assumed(report)?;
+    let blockers = UpgradeBlockers::on_way_to_target(report, None, |_| true);
     let block = format!(
         "{} block{} it",
-        count(after, "node"),
+        count_with_noun(after, "node"),
         if after == 1 { "s" } else { "" }
     );
-    let names = blockers.names(pools);
-    let remain = if blockers.phrase(pools).1 {
+    let names = blockers.comma_separated_names(pools);
+    let remain = if blockers.phrase_and_is_plural(pools).1 {
         "remain"
     } else {
         "remains"
@@ -282,7 +304,7 @@ fn effect_of_assumptions(report: &Judgement, pools: &Pools<'_>) -> Option<String
     match (before, after) {
         (1.., 0) if report.verdict == Verdict::Ready => Some(format!(
             "no node would block it (today {})",
-            count(before, "node")
+            count_with_noun(before, "node")
         )),
         _ if blockers.is_empty() => None,
         _ if after < before => Some(format!(
@@ -301,7 +323,11 @@ fn plan_steps(report: &Report) -> &[Step] {
     report.plan.as_ref().map_or(&[], |plan| &plan.steps)
 }
 
-pub(super) fn ready_explanation(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> String {
+pub(super) fn explanation_of_ready_verdict(
+    report: &Judgement,
+    target: &TargetAsked,
+    pools: &PoolsOfNodes<'_>,
+) -> String {
     let steps = plan_steps(report);
     let last_hop = steps.iter().rposition(|step| step.kind.moves_apiservers());
     // A step can be needed although no rule forbids the target, for example to keep a pair together.
@@ -309,11 +335,11 @@ pub(super) fn ready_explanation(report: &Judgement, target: &TargetAsked, pools:
     let needed = steps[..last_hop.unwrap_or(0)].iter().find(is_needed);
     match (target.kind, needed) {
         (TargetKind::Rollback(_), _) => "no node needs a downgrade first".to_owned(),
-        (TargetKind::Patch, _) => pending_patch_status(report),
+        (TargetKind::Patch, _) => patch_upgrade_progress_text(report),
         (_, None) => "no node needs an upgrade first".to_owned(),
         (_, Some(step)) => {
             let who = match (step.kind, step.component) {
-                (StepKind::Kubelets, _) => pools.phrase(&step.nodes),
+                (StepKind::Kubelets, _) => pools.phrase_for_nodes(&step.nodes),
                 (_, Some(component)) => component.to_string(),
                 (StepKind::KubeProxy, None) => "kube-proxy".to_owned(),
                 _ => "the rest of the control plane".to_owned(),
@@ -323,10 +349,13 @@ pub(super) fn ready_explanation(report: &Judgement, target: &TargetAsked, pools:
     }
 }
 
-pub(super) fn blocked_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
-    let mut blockers = Blockers::of(report, None, |_| true);
+pub(super) fn clauses_explaining_blocked_verdict(
+    report: &Judgement,
+    pools: &PoolsOfNodes<'_>,
+) -> Vec<HeadlineClause> {
+    let mut blockers = UpgradeBlockers::on_way_to_target(report, None, |_| true);
     let is_described = !blockers.is_empty();
-    let (nodes, workloads) = blockers.remove_moved_with_control_plane(report);
+    let (nodes, workloads) = blockers.remove_and_count_upgraded_with_control_plane(report);
     let is_rollback = report.target.as_ref().and_then(TargetAsked::rollback).is_some();
     let verb = if is_rollback { "downgrade" } else { "upgrade" };
     let steps = plan_steps(report);
@@ -335,21 +364,21 @@ pub(super) fn blocked_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clau
         let moved = followers.map(|it| {
             format!(
                 "{} the {} in each step",
-                platform_and_verb(it),
-                count(nodes, "node")
+                platform_name_and_upgrade_verb(it),
+                count_with_noun(nodes, "node")
             )
         });
         let kube_proxy = "kube-proxy would be too old; the plan updates it with the control plane";
         moved
             .or_else(|| (workloads > 0).then(|| kube_proxy.to_owned()))
-            .map(Clause::from)
+            .map(HeadlineClause::from)
     } else {
-        let (who, _) = blockers.phrase(pools);
+        let (who, _) = blockers.phrase_and_is_plural(pools);
         let finishing = steps
             .iter()
             .take_while(|step| step.reason == Reason::FinishHop)
             .last();
-        let is_too_early = finishing.is_none() && blockers.must_wait(report);
+        let is_too_early = finishing.is_none() && blockers.any_awaits_control_plane_upgrade(report);
         let in_order = |who: String| match finishing {
             Some(step) => format!("finish the upgrade to {}, then {verb} {who}", step.to),
             None if is_too_early => format!("on the way, {verb} {who}"),
@@ -358,16 +387,21 @@ pub(super) fn blocked_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clau
         };
         let stop = report.path.iter().find(|hop| hop.verdict != Verdict::Ready);
         let stop = stop.filter(|hop| {
-            hop.verdict == Verdict::Blocked && (is_too_early || last_unblocked_minor(report).is_some())
+            hop.verdict == Verdict::Blocked && (is_too_early || last_minor_before_blocker(report).is_some())
         });
         Some(
-            match stop.map(|hop| upgrades_by_deadline(report, hop.to, &blockers, pools)) {
-                Some(far) => Clause::with_short_form(
+            match stop.map(|hop| what_to_upgrade_first_and_later(report, hop.to, &blockers, pools)) {
+                Some(far) => HeadlineClause::with_short_form(
                     far,
                     format!("{verb} {} on the way", blockers.phrase_with_counts()),
                 ),
-                None => Clause::with_short_form(in_order(who), in_order(blockers.phrase_with_counts()))
-                    .with_names_below(format!("to {verb}: {}", blockers.labelled_names(pools))),
+                None => {
+                    HeadlineClause::with_short_form(in_order(who), in_order(blockers.phrase_with_counts()))
+                        .with_text_below_if_shortened(format!(
+                            "to {verb}: {}",
+                            blockers.list_with_pool_prefix(pools)
+                        ))
+                }
             },
         )
     };
@@ -377,45 +411,49 @@ pub(super) fn blocked_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clau
         .iter()
         .filter(|finding| finding.severity == Severity::Blocker);
     let is_of_manager = |it: &FindingRow| {
-        it.rule.about == About::Target && it.rule.component.is_some_and(|it| managers.contains(&it.name()))
+        it.rule.about == RuleTopic::Target
+            && it.rule.component.is_some_and(|it| managers.contains(&it.name()))
     };
-    let other = others.find(|it| !(is_of_manager(it) || is_described && Blockers::covers_finding(it)));
+    let other = others
+        .find(|it| !(is_of_manager(it) || is_described && UpgradeBlockers::is_kubelet_or_proxy_blocker(it)));
     (!managers.is_empty())
-        .then(|| Clause::from(format!("upgrade {} first", join_with_and(&managers))))
+        .then(|| HeadlineClause::from(format!("upgrade {} first", join_with_and(&managers))))
         .into_iter()
         .chain(first)
         .chain(other.map(|finding| title(&finding.evidence).into()))
         .collect()
 }
 
-/// What to upgrade before the first blocked `minor`, and what later: "before 1.39, upgrade gpu and kube-proxy; later
-/// also web".
-fn upgrades_by_deadline(
+/// What to upgrade before the control plane reaches `first_blocked_minor`, and what later: "before 1.39, upgrade gpu and
+/// kube-proxy; later also web".
+fn what_to_upgrade_first_and_later(
     report: &Report,
-    minor: Minor,
-    all_blockers: &Blockers<'_>,
-    pools: &Pools<'_>,
+    first_blocked_minor: Minor,
+    all_blockers: &UpgradeBlockers<'_>,
+    pools: &PoolsOfNodes<'_>,
 ) -> String {
-    let mut first = Blockers::of(report, Some(minor), |_| true);
-    first.remove_moved_with_control_plane(report);
-    let later = join_with_and(&all_blockers.names_besides(&first, pools));
-    let now = join_with_and(&first.names_besides(&Blockers::default(), pools));
+    let mut first = UpgradeBlockers::on_way_to_target(report, Some(first_blocked_minor), |_| true);
+    first.remove_and_count_upgraded_with_control_plane(report);
+    let later = join_with_and(&all_blockers.names_of_new_blockers(&first, pools));
+    let now = join_with_and(&first.names_of_new_blockers(&UpgradeBlockers::default(), pools));
     match (now.is_empty(), later.is_empty()) {
         (true, _) => format!("on the way, upgrade {later}"),
-        (false, true) => format!("before {minor}, upgrade {now}"),
-        (false, false) => format!("before {minor}, upgrade {now}; later also {later}"),
+        (false, true) => format!("before {first_blocked_minor}, upgrade {now}"),
+        (false, false) => format!("before {first_blocked_minor}, upgrade {now}; later also {later}"),
     }
 }
 
 /// Whether the first line of the report already says all that the title of this finding would say.
-pub(in crate::render) fn is_in_headline(report: &Report, finding: &FindingRow) -> bool {
+pub(in crate::render) fn is_finding_stated_in_headline(report: &Report, finding: &FindingRow) -> bool {
     // A kube-proxy without a listed node is in no pool that the line could name.
-    (Blockers::covers_finding(finding) && report.stray_kube_proxies.is_empty())
-        || UnderWay::if_only_cause_of_violations(report).is_some_and(|under_way| under_way.explains(finding))
+    (UpgradeBlockers::is_kubelet_or_proxy_blocker(finding) && report.stray_kube_proxies.is_empty())
+        || UpgradeUnderWay::detect_if_sole_cause_of_violations(report)
+            .is_some_and(|under_way| under_way.is_cause_of_finding(finding))
 }
 
-/// The gap that the first line names. An unknown version or an unfit target makes the others meaningless.
-pub(in crate::render) fn headline_gap(report: &Report) -> Option<&Gap> {
+/// The missing data that a report's first line gives as the reason for an unknown verdict. An unknown server version or an
+/// unusable target is preferred, because it makes the rest meaningless.
+pub(in crate::render) fn missing_data_named_in_headline(report: &Report) -> Option<&Gap> {
     let is_unknown = if report.target.is_some() {
         report.verdict == Verdict::Unknown
     } else {
@@ -431,7 +469,7 @@ pub(in crate::render) fn headline_gap(report: &Report) -> Option<&Gap> {
             GapReason::Read(_) | GapReason::LostZero { .. } | GapReason::OlderHosts { .. }
         );
         (
-            !gap.is_wrong_namespace(),
+            !gap.is_namespace_without_control_plane(),
             gap.capability() != Capability::Target,
             !is_of_input,
             gap.component() != Some(Component::KubeApiserver),
@@ -440,17 +478,17 @@ pub(in crate::render) fn headline_gap(report: &Report) -> Option<&Gap> {
 }
 
 pub(super) fn why_verdict_is_unknown(report: &Report) -> String {
-    headline_gap(report).map_or_else(
+    missing_data_named_in_headline(report).map_or_else(
         || "not assessed".to_owned(),
-        |gap| unknown_reason_for_gap(gap, report),
+        |gap| why_gap_leaves_verdict_unknown(gap, report),
     )
 }
 
-/// Why this gap leaves the verdict unknown. A component that an upgrade has just restarted shows no version for some
-/// seconds, so the text then tells the operator to wait.
-pub(super) fn unknown_reason_for_gap(gap: &Gap, report: &Report) -> String {
+/// The words that say how this missing data leaves the verdict unknown. A component that an upgrade has just restarted
+/// shows no version for some seconds, so the text then tells the operator to wait.
+pub(super) fn why_gap_leaves_verdict_unknown(gap: &Gap, report: &Report) -> String {
     let GapReason::PodsUnread { component, pods, .. } = &gap.reason else {
-        return gap_headline(gap, report);
+        return missing_data_phrase_for_headline(gap, report);
     };
     let hosts = pods
         .iter()
@@ -460,17 +498,20 @@ pub(super) fn unknown_reason_for_gap(gap: &Gap, report: &Report) -> String {
             "{component} on {} has not started yet; ask again in a minute",
             join_first_few_names(&hosts)
         ),
-        None => gap_headline(gap, report),
+        None => missing_data_phrase_for_headline(gap, report),
     }
 }
 
 /// The clause about what is out of policy today: "1 node is out of policy today: pool gpu".
-pub(super) fn out_of_policy_today_clause(report: &Judgement, pools: &Pools<'_>) -> Option<Clause> {
+pub(super) fn out_of_policy_today_clause(
+    report: &Judgement,
+    pools: &PoolsOfNodes<'_>,
+) -> Option<HeadlineClause> {
     if report.in_policy != Some(false) {
         return None;
     }
-    if let Some(under_way) = UnderWay::if_only_cause_of_violations(report) {
-        let (to, progress) = (under_way.to, under_way.progress(report));
+    if let Some(under_way) = UpgradeUnderWay::detect_if_sole_cause_of_violations(report) {
+        let (to, progress) = (under_way.to, under_way.done_and_remaining_hosts_text(report));
         let until = if report.target.as_ref().and_then(TargetAsked::hop) == Some(to) {
             "it".to_owned()
         } else {
@@ -478,7 +519,8 @@ pub(super) fn out_of_policy_today_clause(report: &Judgement, pools: &Pools<'_>) 
         };
         let state = format!("out of policy until the whole control plane runs {until}");
         return Some(
-            Clause::with_short_form(format!("{state}: {progress}"), state).with_names_below(progress),
+            HeadlineClause::with_short_form(format!("{state}: {progress}"), state)
+                .with_text_below_if_shortened(progress),
         );
     }
     let (out, who) = (&report.out_today, out_of_policy_today_counts(report));
@@ -496,15 +538,15 @@ pub(super) fn out_of_policy_today_clause(report: &Judgement, pools: &Pools<'_>) 
     Some(if out.nodes.is_empty() {
         counted.into()
     } else {
-        let names = pools.labelled_names(&out.nodes);
-        Clause::with_short_form(format!("{counted}: {names}"), counted)
-            .with_names_below(format!("out of policy: {names}"))
+        let names = pools.list_with_pool_prefix(&out.nodes);
+        HeadlineClause::with_short_form(format!("{counted}: {names}"), counted)
+            .with_text_below_if_shortened(format!("out of policy: {names}"))
     })
 }
 
 fn out_of_policy_today_counts(report: &Report) -> Vec<String> {
     let out = &report.out_today;
-    let nodes = (!out.nodes.is_empty()).then(|| count(out.nodes.len(), "node"));
+    let nodes = (!out.nodes.is_empty()).then(|| count_with_noun(out.nodes.len(), "node"));
     nodes
         .into_iter()
         .chain(out.components.iter().map(ToString::to_string))
@@ -512,10 +554,10 @@ fn out_of_policy_today_counts(report: &Report) -> Vec<String> {
 }
 
 /// A number of nodes with its verb: "1 node is", "2 nodes are".
-pub(super) fn node_count_with_verb(nodes: usize) -> String {
+pub(super) fn node_count_with_is_or_are(nodes: usize) -> String {
     format!(
         "{} {}",
-        count(nodes, "node"),
+        count_with_noun(nodes, "node"),
         if nodes == 1 { "is" } else { "are" }
     )
 }

@@ -1,26 +1,28 @@
 //! The last lines of a report for people: what a dump lacks, what decided the gate, and the next thing to type.
 
 use super::finding::title;
-use super::gap::dump_command;
-use super::gate_causes::{Clause, join_with_one_gate_fails_prefix};
-use super::headline::{is_next_minor_blocked, next_minor};
-use super::numbers::{count, join_with_and};
-use super::pools::Pools;
-use super::progress::is_refused_as_reached;
-use super::under_way::is_about_today;
+use super::gap::missing_list_phrase_command_and_file;
+use super::gate_causes::{GateClause, join_with_one_gate_fails_prefix};
+use super::headline::{column_index_and_minor_of_next_upgrade, is_next_minor_blocked};
+use super::numbers::{count_with_noun, join_with_and};
+use super::pools::PoolsOfNodes;
+use super::progress::is_target_refused_as_already_running;
+use super::under_way::is_current_warning_or_blocker;
 use super::waivers::{expired_waiver_sentences, waivers_in_force};
 use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, Verdict};
 
-/// How to complete a dump. Each list that the dump lacks gets a sentence, a command that writes the list, and the flag that
-/// reads it.
-pub(in crate::render) fn dump_advice(report: &Judgement) -> Vec<[String; 3]> {
+/// How to complete a dump. For each list of objects that it lacks, three texts: a sentence that says so, the command that
+/// writes the list to a file, and the `-f` flag that reads that file.
+pub(in crate::render) fn advice_parts_for_lists_missing_from_dump(report: &Judgement) -> Vec<[String; 3]> {
     let gaps = report
         .not_assessed
         .iter()
         .filter(|gap| gap.required && report.source.mode == Mode::Files);
-    let mut lists: Vec<_> = gaps.filter_map(|gap| dump_command(&gap.reason, report)).collect();
+    let mut lists: Vec<_> = gaps
+        .filter_map(|gap| missing_list_phrase_command_and_file(&gap.reason, report))
+        .collect();
     lists.dedup();
     let said = lists.into_iter().map(|(lack, command, file)| {
         [
@@ -32,8 +34,8 @@ pub(in crate::render) fn dump_advice(report: &Judgement) -> Vec<[String; 3]> {
     said.collect()
 }
 
-/// The warning that the nodes were read from a table, as the first item before the steps. It is in the document, because
-/// that is passed on without standard error.
+/// The warning that pools, platform and commands may be wrong, because the nodes were read from a kubectl table and not
+/// from JSON. It stands before the steps in the document itself, which is passed on without standard error.
 pub(in crate::render) fn warning_if_nodes_read_from_table(report: &Judgement) -> Option<&'static str> {
     (report.has_table_rows && !report.advice().before().is_empty()).then_some(
         "Add the output of `kubectl get nodes -o json` as another `-f`, and print this again. Nodes were read from a \
@@ -42,41 +44,44 @@ pub(in crate::render) fn warning_if_nodes_read_from_table(report: &Judgement) ->
     )
 }
 
-/// The sentence that says why, with `--check-drains`, a PodDisruptionBudget that allows nothing may be no risk. Only drains
-/// of steps are checked.
-pub(in crate::render) fn drains_outside_plan(report: &Judgement) -> Option<&'static str> {
+/// With `--check-drains`, the note that no step of the plan drains a node, or that nodes which the platform upgrades by
+/// itself were not checked. It explains why a PodDisruptionBudget that allows no disruption may not be reported as a risk.
+pub(in crate::render) fn note_on_limits_of_drain_check(report: &Judgement) -> Option<&'static str> {
     let advice = report.advice();
     if !report.asks_for_drains || advice.all_steps().is_empty() || advice.is_refused_rollback() {
         return None;
     }
     let may_follow = advice.all_steps().iter().any(|step| step.may_be_followed);
-    if may_follow && (advice.older_may_move || !advice.drains()) {
+    if may_follow && (advice.older_may_move || !advice.drains_any_node()) {
         return Some("Some nodes may follow the control plane automatically. Their drains were not checked.");
     }
-    (!advice.drains()).then_some("No step of this plan drains a node, so no PodDisruptionBudget blocks it.")
+    (!advice.drains_any_node())
+        .then_some("No step of this plan drains a node, so no PodDisruptionBudget blocks it.")
 }
 
-/// What decided the gate, if the first line does not show it: a waiver, or a flag that makes it stricter.
-pub(crate) fn gate_outcome(report: &Judgement) -> Option<String> {
+/// The line that says why the check passes or fails a pipeline, if the report's first line does not: because of a waiver,
+/// or of a flag that makes the check stricter.
+pub(crate) fn what_decided_gate_text(report: &Judgement) -> Option<String> {
     let skip = report
-        .failing_skip()
+        .path_if_gate_fails_on_skipped_minors()
         .filter(|_| !report.asks_preflight)
         .and_then(|path| path.minors.first())
         .map(|first| format!("a skipped minor version with --fail-on-skip; {first} must come first"));
-    let drains = (report.unchecked_that_fail_gate().next())
+    let drains = (report.skipped_checks_failing_gate().next())
         .map(|_| "drains not checked, with --check-drains and --fail-on-risk".to_owned());
     let last_reasons = drains
         .into_iter()
-        .chain(expired_waiver_sentences(report, report.gate_causes()));
-    let parts: Vec<Clause> = (skip.map(Clause::GateFails).into_iter())
-        .chain(outcome_beside_skip(report))
-        .chain(last_reasons.map(Clause::GateFails))
+        .chain(expired_waiver_sentences(report, report.gate_failure_causes()));
+    let parts: Vec<GateClause> = (skip.map(GateClause::GateFails).into_iter())
+        .chain(gate_clause_for_waivers_or_flags(report))
+        .chain(last_reasons.map(GateClause::GateFails))
         .collect();
     (!parts.is_empty()).then(|| join_with_one_gate_fails_prefix(parts, " · "))
 }
 
-/// How waivers, `--fail-on` or `--fail-on-risk` decided the gate, or `None` if the first line shows that.
-fn outcome_beside_skip(report: &Judgement) -> Option<Clause> {
+/// The clause that says how waivers, `--fail-on` or `--fail-on-risk` made the check pass or fail. `None` if the report's
+/// first line already shows that.
+fn gate_clause_for_waivers_or_flags(report: &Judgement) -> Option<GateClause> {
     let has_waivers = waivers_in_force(report).next().is_some();
     let counts = |finding: &&FindingRow| report.gate.fails_on(finding.severity);
     let (failing, accepted): (Vec<_>, Vec<_>) = report
@@ -85,22 +90,24 @@ fn outcome_beside_skip(report: &Judgement) -> Option<Clause> {
         .filter(counts)
         .partition(|it| it.fails_gate);
     if report.gate.passed {
-        let waivers = report.waivers_of_all(accepted.iter().copied()).into_iter();
+        let waivers = report
+            .waivers_accepting_any_of(accepted.iter().copied())
+            .into_iter();
         let until = waivers
             .filter_map(|accepted| accepted.waiver.until.as_deref())
             .min()?;
         let are = if accepted.len() == 1 { "is" } else { "are" };
-        return Some(Clause::Plain(format!(
+        return Some(GateClause::Plain(format!(
             "Gate passes: {} {are} accepted until {until}",
             counts_by_severity(&accepted)
         )));
     }
-    if report.verified().is_some() {
+    if report.verify_answer().is_some() {
         return None;
     }
     let risks = report.risks().iter().filter(|risk| risk.fails_gate()).count();
     if failing.is_empty() && risks > 0 {
-        let line = Clause::GateFails(format!("{} with --fail-on-risk", count(risks, "risk")));
+        let line = GateClause::GateFails(format!("{} with --fail-on-risk", count_with_noun(risks, "risk")));
         return (!report.asks_preflight).then_some(line);
     }
     if failing.is_empty() {
@@ -109,15 +116,17 @@ fn outcome_beside_skip(report: &Judgement) -> Option<Clause> {
             .iter()
             .any(|gap| report.gate.fails_on_gap(gap));
         return (has_waivers && is_incomplete)
-            .then(|| Clause::GateFails("what was not assessed cannot be accepted".to_owned()));
+            .then(|| GateClause::GateFails("what was not assessed cannot be accepted".to_owned()));
     }
     if has_waivers {
-        return Some(Clause::GateFails(not_accepted_phrase(report, &failing)));
+        return Some(GateClause::GateFails(phrase_for_findings_without_waiver(
+            report, &failing,
+        )));
     }
     let threshold = report.gate.fail_on?.name();
     let looks_fine = report.verdict == Verdict::Ready && report.target.is_some();
     looks_fine.then(|| {
-        Clause::GateFails(format!(
+        GateClause::GateFails(format!(
             "{} with --fail-on {threshold}",
             counts_by_severity(&failing)
         ))
@@ -129,13 +138,13 @@ fn counts_by_severity(findings: &[&FindingRow]) -> String {
     let runs = findings.chunk_by(|a, b| a.severity == b.severity);
     join_with_and(
         &runs
-            .map(|run| count(run.len(), run[0].severity.name()))
+            .map(|run| count_with_noun(run.len(), run[0].severity.name()))
             .collect::<Vec<_>>(),
     )
 }
 
 /// What no waiver accepts, such as "kafka (3 nodes) is not accepted".
-fn not_accepted_phrase(report: &Report, failing: &[&FindingRow]) -> String {
+fn phrase_for_findings_without_waiver(report: &Report, failing: &[&FindingRow]) -> String {
     let mut nodes: Vec<&str> = Vec::new();
     for finding in failing {
         let is_open = |node: &&String| !report.is_accepted_on(finding, node);
@@ -146,7 +155,7 @@ fn not_accepted_phrase(report: &Report, failing: &[&FindingRow]) -> String {
     if nodes.is_empty() {
         return format!("not accepted: {}", title(&failing[0].evidence));
     }
-    let pools = Pools::new(&report.nodes);
+    let pools = PoolsOfNodes::new(&report.nodes);
     let are = if pools.is_phrase_plural(&nodes) {
         "are"
     } else {
@@ -155,14 +164,18 @@ fn not_accepted_phrase(report: &Report, failing: &[&FindingRow]) -> String {
     format!("{} {are} not accepted", pools.phrase_without_word_pool(&nodes))
 }
 
-/// For a run without a target, returns the flags of the plan that repairs what is too old, and leaves the control plane at
-/// its minor. No such plan helps with what is too new, with what the platform chooses, or with kube-apiservers that differ.
-pub(crate) fn flags_for_repair_plan(report: &Judgement) -> Option<String> {
+/// For a run without a target: the flags that plan the upgrade of what is too old today, and leave the control plane at
+/// its minor version. `None` if such a plan would not help: something is too new, the platform chooses its version, or the
+/// kube-apiservers differ.
+pub(crate) fn flags_to_plan_fixing_current_skew(report: &Judgement) -> Option<String> {
     let plane = &report.control_plane;
     let minor = plane.oldest.filter(|_| plane.oldest == plane.newest)?;
-    let today = report.findings.iter().filter(|it| is_about_today(it));
+    let today = report
+        .findings
+        .iter()
+        .filter(|it| is_current_warning_or_blocker(it));
     let mut today = today
-        .filter(|it| it.evidence.terms_if_version_chosen_by_platform().is_none())
+        .filter(|it| it.evidence.cloud_manager_if_platform_picks_version().is_none())
         .peekable();
     let is_repair = report.target.is_none()
         && today.peek().is_some()
@@ -170,11 +183,12 @@ pub(crate) fn flags_for_repair_plan(report: &Judgement) -> Option<String> {
     is_repair.then(|| format!("--target {minor} --allow-reached"))
 }
 
-/// The cure, in a run without a target, that leaves the control plane alone, if all that is too new goes with workers whose
-/// kubelets are. A DaemonSet would give a new worker the same kube-proxy.
+/// For a run without a target: the advice to replace the workers whose kubelets are too new, and to leave the control
+/// plane as it is. `None` if something too new would remain, such as a kube-proxy DaemonSet, which would give a new worker
+/// the same version.
 fn advice_to_replace_newer_workers(report: &Judgement) -> Option<String> {
     // In a table without roles, as of MicroK8s, any node may be a control-plane host.
-    if report.has_table_rows && report.servers.is_empty() && !report.spec().is_managed {
+    if report.has_table_rows && report.servers.is_empty() && !report.platform_spec().is_managed {
         return None;
     }
     let plane = &report.control_plane;
@@ -183,7 +197,7 @@ fn advice_to_replace_newer_workers(report: &Judgement) -> Option<String> {
         .filter(|_| plane.oldest == plane.newest && report.target.is_none())?;
     let newer = report.findings.iter().filter(|it| {
         matches!(it.evidence, Evidence::Newer(_))
-            && it.evidence.terms_if_version_chosen_by_platform().is_none()
+            && it.evidence.cloud_manager_if_platform_picks_version().is_none()
     });
     let kubelets = newer
         .clone()
@@ -206,21 +220,28 @@ fn advice_to_replace_newer_workers(report: &Judgement) -> Option<String> {
         .then(|| format!("To stay at {minor}, replace the newer workers"))
 }
 
-/// The next thing to type. With `is_brief`, info findings were left out.
-pub(in crate::render) fn next_command_hints(report: &Judgement, is_brief: bool) -> Vec<String> {
-    let has_steps = report.whole_plan().is_some_and(|plan| !plan.steps.is_empty());
-    let typed = match (&report.target, report.in_policy, next_minor(report)) {
-        _ if has_steps && is_refused_as_reached(report) => {
+/// The hints at the end of a report on which flags to use next, such as "Commands: -o runbook". With
+/// `omits_info_findings`, one hint counts the findings that `--details` would add.
+pub(in crate::render) fn next_command_hints(report: &Judgement, omits_info_findings: bool) -> Vec<String> {
+    let has_steps = report
+        .plan_including_patch_steps()
+        .is_some_and(|plan| !plan.steps.is_empty());
+    let typed = match (
+        &report.target,
+        report.in_policy,
+        column_index_and_minor_of_next_upgrade(report),
+    ) {
+        _ if has_steps && is_target_refused_as_already_running(report) => {
             Some("Commands: --allow-reached -o runbook".to_owned())
         }
         _ if has_steps => Some("Commands: -o runbook".to_owned()),
         _ if report.reached().is_some() => None,
-        _ if is_refused_as_reached(report) => {
+        _ if is_target_refused_as_already_running(report) => {
             Some("After an upgrade: --verify · In a pipeline: --allow-reached".to_owned())
         }
         // The first line has the command already.
         (None, Some(true), _) if is_next_minor_blocked(report) => None,
-        (None, Some(_), next) => match flags_for_repair_plan(report) {
+        (None, Some(_), next) => match flags_to_plan_fixing_current_skew(report) {
             Some(flags) => Some(format!("Plan the repair: {flags}")),
             None => next.map(|(_, minor)| format!("Plan: --target {minor}")),
         },
@@ -233,9 +254,10 @@ pub(in crate::render) fn next_command_hints(report: &Judgement, is_brief: bool) 
         .findings
         .iter()
         .filter(is_news)
-        .filter(|it| !is_always_shown(it))
+        .filter(|it| !is_shown_without_details_flag(it))
         .count();
-    let notes = (is_brief && notes > 0).then(|| format!("{}: --details", count(notes, "note")));
+    let notes =
+        (omits_info_findings && notes > 0).then(|| format!("{}: --details", count_with_noun(notes, "note")));
     typed
         .into_iter()
         .chain(advice_to_replace_newer_workers(report))
@@ -257,7 +279,8 @@ pub(in crate::render) fn scope_of_check_sentence(lacks_drain_check: bool) -> Str
     )
 }
 
-/// Whether a finding is shown without `--details`. Whoever goes back must know what the platform offers.
-pub(in crate::render) fn is_always_shown(finding: &FindingRow) -> bool {
+/// Whether a finding is shown without `--details`: a warning, a blocker, or the platform's conditions for a rollback,
+/// which anyone who rolls back must know.
+pub(in crate::render) fn is_shown_without_details_flag(finding: &FindingRow) -> bool {
     finding.severity > Severity::Info || matches!(finding.evidence, Evidence::PlatformOffer(_))
 }

@@ -3,28 +3,28 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use super::numbers::count;
+use super::numbers::count_with_noun;
 use crate::inventory::component::Component;
 use crate::policy::evidence::{Evidence, Limit};
 use crate::policy::limits::{NODE_UNDER_MIN_COMPATIBILITY, SkewLimit, UPSTREAM};
 use crate::policy::platforms::PolicyChoice;
-use crate::policy::rules::{Allows, Rule, Side};
+use crate::policy::rules::{AllowedSkew, Rule, SkewDirection};
 use crate::policy::skew_policy::Policy;
 use crate::report::Report;
 
 pub(crate) fn allowed_skew_text(rule: &Rule) -> String {
     match (rule.allows, rule.component) {
-        (Allows::ByTable(reference, side), Some(component)) => {
-            limit_sentence_from_table(component, reference, side)
+        (AllowedSkew::ByTable(reference, side), Some(component)) => {
+            upstream_skew_limit_sentence(component, reference, side)
         }
-        (Allows::InWords(text), _) => text.to_owned(),
+        (AllowedSkew::InWords(text), _) => text.to_owned(),
         // A rule with a row in the table always has a component.
-        (Allows::ByTable(..), None) => String::new(),
+        (AllowedSkew::ByTable(..), None) => String::new(),
     }
 }
 
 /// A note that the nodes are under a stricter limit than upstream's, if they are: "GKE allows 2 behind (upstream 3)".
-pub(in crate::render) fn stricter_limit(report: &Report) -> Option<String> {
+pub(in crate::render) fn stricter_than_upstream_note(report: &Report) -> Option<String> {
     let findings = report.findings.iter().filter(|finding| finding.is_about_nodes());
     let groups = findings.flat_map(|finding| match &finding.evidence {
         Evidence::Behind(behind) => behind.groups.as_slice(),
@@ -46,7 +46,9 @@ pub(in crate::render) fn stricter_limit(report: &Report) -> Option<String> {
             .filter(|_| row.pair_distance.unwrap_or(0) == 0 && !is_starting)?;
         let upstream = policy.good_until(Component::Kubelet, own);
         // If the platform lacks the next minor, the limit may allow that one too.
-        let until = row.good_until.filter(|it| report.spec().has_release(it.next()))?;
+        let until = row
+            .good_until
+            .filter(|it| report.platform_spec().offers_minor(it.next()))?;
         Some((own.distance(until), own.distance(upstream)))
     });
     let stricter = broken.chain(previewed).filter(|(own, upstream)| own < upstream);
@@ -61,92 +63,98 @@ pub(in crate::render) fn stricter_limit(report: &Report) -> Option<String> {
     (!own.is_empty()).then(|| {
         format!(
             "{} allows {} behind (upstream {})",
-            policy_title(report),
+            policy_display_name(report),
             or(&own),
             or(&upstream)
         )
     })
 }
 
-/// What sets the stricter limits: "GKE", "policy acme".
-pub(super) fn policy_title(report: &Report) -> String {
+/// The name of the platform or policy that sets stricter skew limits than upstream: "GKE", "policy acme".
+pub(super) fn policy_display_name(report: &Report) -> String {
     let name = &report.policy.name;
     let is_of_platform = report
         .platform
         .as_ref()
         .is_some_and(|found| found.platform.name() == name);
-    match (PolicyChoice::named(name), report.spec().known_title()) {
+    match (PolicyChoice::named(name), report.platform_spec().known_title()) {
         (Some(_), Some(title)) if is_of_platform => title.to_owned(),
         _ => format!("policy {name}"),
     }
 }
 
-fn limit_sentence_from_table(component: Component, reference: Component, side: Side) -> String {
-    if component == reference {
-        let apart = allowed_minors_phrase(component, reference, |row| row.older);
+fn upstream_skew_limit_sentence(
+    component: Component,
+    compared_with: Component,
+    side: SkewDirection,
+) -> String {
+    if component == compared_with {
+        let apart = allowed_minors_phrase(component, compared_with, |row| row.older);
         return format!("Instances of {component} may be {apart} apart.");
     }
-    let older = || allowed_minors_phrase(component, reference, |row| row.older);
-    let newer = || allowed_minors_phrase(component, reference, |row| row.newer);
+    let older = || allowed_minors_phrase(component, compared_with, |row| row.older);
+    let newer = || allowed_minors_phrase(component, compared_with, |row| row.newer);
     let may_be_less = "A platform policy or a custom policy may allow less.";
-    match (side, reference) {
-        (Side::Older, _) => format!(
-            "A {component} may be {} older than {reference}. {may_be_less}",
+    match (side, compared_with) {
+        (SkewDirection::Older, _) => format!(
+            "A {component} may be {} older than {compared_with}. {may_be_less}",
             older()
         ),
-        (Side::OlderToday, _) => format!(
-            "A {component} may be {} older than the newest {reference}, and not {} the highest minCompatibility that a \
-             {reference} reports. {may_be_less}",
+        (SkewDirection::OlderToday, _) => format!(
+            "A {component} may be {} older than the newest {compared_with}, and not {} the highest minCompatibility that a \
+             {compared_with} reports. {may_be_less}",
             older(),
             if component.is_manager() {
                 "below".to_owned()
             } else {
                 let below = usize::from(NODE_UNDER_MIN_COMPATIBILITY);
-                format!("more than {} below", count(below, "minor version"))
+                format!("more than {} below", count_with_noun(below, "minor version"))
             }
         ),
-        (Side::Newer, _) => match newer().as_str() {
-            "0 minor versions" => format!("A {component} may never be newer than the oldest {reference}."),
-            newer => format!("A {component} may be {newer} newer than the oldest {reference}."),
+        (SkewDirection::Newer, _) => match newer().as_str() {
+            "0 minor versions" => {
+                format!("A {component} may never be newer than the oldest {compared_with}.")
+            }
+            newer => format!("A {component} may be {newer} newer than the oldest {compared_with}."),
         },
-        (Side::EitherWay, Component::Kubelet) => format!(
+        (SkewDirection::EitherWay, Component::Kubelet) => format!(
             "A {component} may be {} older or newer than the kubelet of its node. {may_be_less}",
             older()
         ),
-        (Side::EitherWay, _) => format!(
-            "A {component} may be {} older than the newest {reference}, and {} newer than the oldest.",
+        (SkewDirection::EitherWay, _) => format!(
+            "A {component} may be {} older than the newest {compared_with}, and {} newer than the oldest.",
             older(),
             newer()
         ),
     }
 }
 
-/// A limit of the table in words, with the newest row first: `3 minor versions, or 2 where the kubelet itself is
-/// below 1.25,`.
+/// How many minor versions upstream allows between two components, in words, with the limit for the newest versions first:
+/// `3 minor versions, or 2 where the kubelet itself is below 1.25,`.
 fn allowed_minors_phrase(
     component: Component,
-    reference: Component,
-    minors_of_limit: impl Fn(&SkewLimit) -> u16,
+    compared_with: Component,
+    allowed_minors_of: impl Fn(&SkewLimit) -> u16,
 ) -> String {
     let rows = UPSTREAM
         .iter()
-        .filter(|row| row.component == component && row.reference == reference);
+        .filter(|row| row.component == component && row.reference == compared_with);
     let mut rows: Vec<&SkewLimit> = rows.collect();
     rows.sort_by_key(|row| std::cmp::Reverse(row.from));
     let Some((newest, older)) = rows.split_first() else {
         return String::new();
     };
-    let mut text = count(usize::from(minors_of_limit(newest)), "minor version");
+    let mut text = count_with_noun(usize::from(allowed_minors_of(newest)), "minor version");
     let differing = older
         .iter()
-        .filter(|row| minors_of_limit(row) != minors_of_limit(newest));
+        .filter(|row| allowed_minors_of(row) != allowed_minors_of(newest));
     let mut has_more = false;
     for row in differing {
         let below = row.to.map_or(row.from, crate::inventory::version::Minor::next);
         let _ = write!(
             text,
             ", or {} where the {component} itself is below {below}",
-            minors_of_limit(row)
+            allowed_minors_of(row)
         );
         has_more = true;
     }

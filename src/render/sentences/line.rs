@@ -1,41 +1,45 @@
 //! A first line that fits two lines of a terminal: what is too long for that is counted in it, and named below it.
 
-/// The width of a first line: 80 columns, less the sign and the indentation of the full screen.
+/// The width at which a report's first line wraps: 80 columns, less the verdict's symbol and the indentation of the
+/// full-screen view.
 const WIDTH: usize = 77;
 
 /// A part of a report's first line that states one fact.
-pub(super) struct Clause {
+pub(super) struct HeadlineClause {
     whole: String,
     /// The short form of the clause, with counts in place of names.
     counted: Option<String>,
-    /// The text below the line when the short form is shown. If it is `None`, the whole clause is put there.
+    /// The text to show below the report's first line if that line has only the clause's short form. If it is `None`, the
+    /// full clause is shown there.
     names: Option<String>,
 }
 
-impl Clause {
-    pub(super) fn with_short_form(whole: String, counted: String) -> Self {
-        let counted = Some(counted).filter(|it| it.len() < whole.len());
+impl HeadlineClause {
+    pub(super) fn with_short_form(full_text: String, short_text: String) -> Self {
+        let counted = Some(short_text).filter(|it| it.len() < full_text.len());
         Self {
-            whole,
+            whole: full_text,
             counted,
             names: None,
         }
     }
 
-    pub(super) fn with_names_below(self, names: String) -> Self {
+    pub(super) fn with_text_below_if_shortened(self, text_below: String) -> Self {
         Self {
-            names: Some(names),
+            names: Some(text_below),
             ..self
         }
     }
 
-    /// Makes the clause the reason of `lead`: "lead: clause". The short form is `lead` alone.
-    pub(super) fn into_reason_of(self, lead: &str) -> Self {
-        Self::with_short_form(format!("{lead}: {}", self.whole), lead.to_owned()).with_names_below(self.whole)
+    /// Turns the clause into "statement: clause". If that is too long, only `statement` stays in the line, and the clause
+    /// goes below it.
+    pub(super) fn prefixed_with_statement(self, statement: &str) -> Self {
+        Self::with_short_form(format!("{statement}: {}", self.whole), statement.to_owned())
+            .with_text_below_if_shortened(self.whole)
     }
 }
 
-impl From<String> for Clause {
+impl From<String> for HeadlineClause {
     fn from(whole: String) -> Self {
         Self {
             whole,
@@ -45,30 +49,33 @@ impl From<String> for Clause {
     }
 }
 
-pub(super) struct Line {
+pub(super) struct Headline {
     /// The first words of the line, up to its first clause.
     head: String,
     /// The clauses, with the most important first. The first is never left out.
-    clauses: Vec<Clause>,
+    clauses: Vec<HeadlineClause>,
     /// The text that always follows the clauses.
     tail: String,
 }
 
-impl Line {
-    pub(super) fn new(head: String) -> Self {
+impl Headline {
+    pub(super) fn new(opening_words: String) -> Self {
         Self {
-            head,
+            head: opening_words,
             clauses: Vec::new(),
             tail: String::new(),
         }
     }
 
-    /// Begins a line with a good `answer`, followed by ", but".
-    pub(super) fn answer_with_but(answer: &str) -> Self {
-        Self::new(format!("{answer}, but "))
+    /// Begins a report's first line with a good verdict and ", but ", so that the clauses which follow are its caveats.
+    pub(super) fn starting_with_verdict_then_but(good_verdict: &str) -> Self {
+        Self::new(format!("{good_verdict}, but "))
     }
 
-    pub(super) fn with<C: Into<Clause>>(mut self, clauses: impl IntoIterator<Item = C>) -> Self {
+    pub(super) fn with_clauses<C: Into<HeadlineClause>>(
+        mut self,
+        clauses: impl IntoIterator<Item = C>,
+    ) -> Self {
         self.clauses.extend(clauses.into_iter().map(Into::into));
         self
     }
@@ -84,14 +91,15 @@ impl Line {
 
     /// The line with all clauses and names, for a place that has no lines below it.
     pub(super) fn unshortened_text(&self) -> String {
-        self.shorten_to(self.clauses.len(), self.clauses.len()).0
+        self.text_and_overflow_with_limits(self.clauses.len(), self.clauses.len())
+            .0
     }
 
-    /// The line, shortened to fit two rows of a terminal, and the clauses that it then does not have in full.
-    pub(super) fn fit_to_two_rows(&self) -> (String, Vec<String>) {
+    /// The text of the line, shortened to fit two rows of a terminal, and the lines to show below it with what was cut.
+    pub(super) fn shortened_text_and_overflow_lines(&self) -> (String, Vec<String>) {
         let (mut whole, mut kept) = (self.clauses.len(), self.clauses.len());
         loop {
-            let (line, below) = self.shorten_to(whole, kept);
+            let (line, below) = self.text_and_overflow_with_limits(whole, kept);
             let options = textwrap::Options::new(WIDTH).word_splitter(textwrap::WordSplitter::NoHyphenation);
             match (whole, kept) {
                 _ if textwrap::wrap(&line, options).len() <= 2 => return (line, below),
@@ -102,17 +110,21 @@ impl Line {
         }
     }
 
-    /// The line with only the first `kept_clauses`, of which the first `clauses_with_names` keep their names, and the
-    /// texts to show below it.
-    fn shorten_to(&self, clauses_with_names: usize, kept_clauses: usize) -> (String, Vec<String>) {
+    /// The text of the line with only its first `kept_clause_count` clauses, of which the first `full_clause_count` are
+    /// not shortened, and the lines to show below it with what was cut.
+    fn text_and_overflow_with_limits(
+        &self,
+        full_clause_count: usize,
+        kept_clause_count: usize,
+    ) -> (String, Vec<String>) {
         let (mut shown, mut below) = (Vec::new(), Vec::new());
         for (place, clause) in self.clauses.iter().enumerate() {
-            let counted = clause.counted.as_ref().filter(|_| place >= clauses_with_names);
-            if place < kept_clauses {
+            let counted = clause.counted.as_ref().filter(|_| place >= full_clause_count);
+            if place < kept_clause_count {
                 shown.push(counted.unwrap_or(&clause.whole).clone());
             }
-            if place >= kept_clauses || counted.is_some() {
-                let names = clause.names.as_ref().filter(|_| place < kept_clauses);
+            if place >= kept_clause_count || counted.is_some() {
+                let names = clause.names.as_ref().filter(|_| place < kept_clause_count);
                 below.push(names.unwrap_or(&clause.whole).clone());
             }
         }

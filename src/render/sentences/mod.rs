@@ -30,69 +30,77 @@ mod verdict;
 mod waivers;
 
 pub use cluster::{cluster, server, version};
-pub(crate) use cluster::{instance_source, instance_version, mode_name, platform_evidence_text, span};
-pub(super) use finding::left_behind_nodes;
-pub(crate) use finding::pairs_title;
+pub(crate) use cluster::{
+    instance_version_text, minor_range_text, mode_name, platform_evidence_text, version_source_label,
+};
+pub(crate) use finding::kubelet_proxy_skew_title;
+pub(super) use finding::nodes_missing_from_rollout_text;
 pub use finding::{detail, remedy, title};
 pub use first_line::headline;
-pub(crate) use gap::{GRANTED_VERBS, GapText, gap_brief, grant_commands};
+pub(crate) use gap::{GRANTED_VERBS, GapText, brief_missing_data_reason, grant_commands};
 pub use gap::{gap, gap_reason};
-pub(crate) use headline::impossible_assumptions;
-pub(crate) use last_lines::gate_outcome;
+pub(crate) use headline::warnings_for_too_new_assumptions;
+pub(crate) use last_lines::what_decided_gate_text;
 pub(crate) use limit::allowed_skew_text;
-pub(crate) use numbers::{count, more, numbers, with_thousands_separators};
+pub(crate) use numbers::{count_with_noun, n_more_phrase, numbers_as_ranges, with_thousands_separators};
 pub use numbers::{list, names, of};
 pub(crate) use plan::{
-    lagging_kubelets, note, obstacle_text, remaining_violation_lines, step_reason_text, why_plan_stops,
+    kubelets_below_target_sentence, obstacle_text, remaining_violation_lines, step_note_text,
+    step_reason_text, why_plan_stops,
 };
-pub use pools::Pools;
+pub use pools::PoolsOfNodes;
 pub(crate) use pools::pool_list_within_width;
 pub use rollback::target;
 pub(crate) use step_lines::StepLine;
-pub(crate) use verdict::{SCOPE, excluded_nodes_text, gap_counts};
+pub(crate) use verdict::{SCOPE, excluded_nodes_text, missing_data_counts_text};
 pub use verdict::{assumed, summary, today, verdict};
 pub use waivers::waiver_notes;
 pub(super) use waivers::{expired_waiver_sentences, waivers_in_force};
 pub(crate) use waivers::{lines_of_waivers_in_force, waiver_line};
 
-pub(super) use blockers::Blockers;
-pub(crate) use cluster::cluster_summary_parts;
-pub(super) use cluster::{cluster_parts_without_age, dump_time, read_time};
-pub(crate) use first_line::{first_lines, summary_lines, verdict_line};
-pub(super) use first_line::{json_summary, whole_headline};
+pub(super) use blockers::UpgradeBlockers;
+pub(crate) use cluster::cluster_summary_line_parts;
+pub(super) use cluster::{cluster_read_at_text, cluster_summary_without_dump_age, dump_taken_at_text};
+pub(crate) use first_line::{headline_and_overflow_lines, summary_lines, verdict_line};
+pub(super) use first_line::{summary_text_for_json, unshortened_headline};
 pub(super) use gap::{
-    command_for_dump, gap_with_kubectl_flags, is_covered_by_first_or_last_lines,
-    reason_asking_for_json_version, report_specific_reason,
+    advice_to_add_version_json, command_to_complete_dump, gap_texts_with_kubectl_flags,
+    is_explained_in_headline_or_footer, reason_with_report_specific_advice,
 };
 pub(crate) use gap::{gap_texts_for_report, sentence_above_grant_commands};
 #[cfg(feature = "server")]
-pub(crate) use gate_causes::verdict_with_causes;
+pub(crate) use gate_causes::verdict_with_gate_failure_reasons;
 pub(super) use gate_causes::{
-    causes_beside_verdict, gate_causes, gate_causes_below_first_line, gate_causes_beside_verdict,
-    with_causes_beside_verdict,
+    append_gate_failure_reasons, causes_not_implied_by_verdict, failure_lines_not_implied_by_verdict,
+    gate_failure_lines, gate_failure_lines_below_headline,
 };
-pub(super) use headline::{headline_gap, is_in_headline, is_next_minor_blocked};
-pub(crate) use last_lines::flags_for_repair_plan;
+pub(super) use headline::{
+    is_finding_stated_in_headline, is_next_minor_blocked, missing_data_named_in_headline,
+};
+pub(crate) use last_lines::flags_to_plan_fixing_current_skew;
 pub(super) use last_lines::{
-    drains_outside_plan, dump_advice, is_always_shown, next_command_hints, scope_of_check_sentence,
-    warning_if_nodes_read_from_table, what_is_not_checked,
+    advice_parts_for_lists_missing_from_dump, is_shown_without_details_flag, next_command_hints,
+    note_on_limits_of_drain_check, scope_of_check_sentence, warning_if_nodes_read_from_table,
+    what_is_not_checked,
 };
-pub(super) use limit::stricter_limit;
-pub(crate) use numbers::count_of_items_to_list;
-pub(super) use plan::{alternative_plan_costs, nodes_left_older_note, nodes_moved_by_platform, why_no_plan};
+pub(super) use limit::stricter_than_upstream_note;
+pub(crate) use numbers::how_many_items_to_show;
+pub(super) use plan::{
+    alternative_plan_cost_lines, note_on_nodes_left_below_target, platform_node_upgrades_phrase, why_no_plan,
+};
 pub(crate) use plan::{
     lagging_nodes_warning, note_on_optional_node_upgrades, plan_heading, possible_extra_node_upgrades,
 };
-pub(super) use progress::is_plainly_done;
-pub(super) use rest::{nodes_outside_goal, postponed_nodes_note};
+pub(super) use progress::finished_upgrade_has_no_caveats;
+pub(super) use rest::{note_on_nodes_left_for_later_plan, note_on_nodes_not_included_in_upgrade};
 pub(super) use step_lines::{
-    control_plane_upgrade_warnings, lines_of_steps, step_reasons, steps_sharing_lines,
+    control_plane_upgrade_warnings, group_steps_for_display, lines_of_steps, step_reasons,
 };
-pub(crate) use verdict::{exit_code_explanation, gate_description};
+pub(crate) use verdict::{exit_code_explanation, gate_result_and_exit_code_text};
 #[cfg(feature = "tui")]
 pub(crate) use {
-    finding::reasons,
+    finding::finding_reason_lines,
     numbers::age_phrase,
-    plan::{no_plan_explanation, notes_after_plan_steps, plan_counts},
+    plan::{no_plan_explanation, notes_after_plan_steps, upgrade_counts_text},
     step_lines::step_lines,
 };

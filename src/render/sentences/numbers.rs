@@ -1,29 +1,37 @@
 //! Texts for numbers and lists: counts with a noun, thousands with separators, and shortened lists of names.
 
 /// A number with its noun: `1 node`, `5,000 nodes`, `2 kube-proxies`.
-pub(crate) fn count(number: usize, noun: &str) -> String {
-    format!("{} {}", with_thousands_separators(number), plural(number, noun))
+pub(crate) fn count_with_noun(number: usize, noun: &str) -> String {
+    format!(
+        "{} {}",
+        with_thousands_separators(number),
+        singular_or_plural(number, noun)
+    )
 }
 
 /// A part of a total: `9 of 17 nodes`. If the total is one, only `1 node`.
 pub fn of(number: usize, all: usize, noun: &str) -> String {
     if all <= 1 {
-        count(number, noun)
+        count_with_noun(number, noun)
     } else {
-        format!("{} of {}", with_thousands_separators(number), count(all, noun))
+        format!(
+            "{} of {}",
+            with_thousands_separators(number),
+            count_with_noun(all, noun)
+        )
     }
 }
 
 /// A number of further things: `1 more node`, `4,000 more nodes`.
-pub(crate) fn more(number: usize, noun: &str) -> String {
+pub(crate) fn n_more_phrase(number: usize, noun: &str) -> String {
     format!(
         "{} more {}",
         with_thousands_separators(number),
-        plural(number, noun)
+        singular_or_plural(number, noun)
     )
 }
 
-fn plural(number: usize, noun: &str) -> String {
+fn singular_or_plural(number: usize, noun: &str) -> String {
     match (number, noun.strip_suffix("xy")) {
         (1, _) => noun.to_owned(),
         (_, Some(stem)) => format!("{stem}xies"),
@@ -44,15 +52,15 @@ pub(crate) fn with_thousands_separators(number: impl ToString + Copy) -> String 
     grouped
 }
 
-/// The first names, and the number of the others.
+/// Lists about `at_most` names, and counts the others: "a, b and 3 more".
 pub fn names(names: &[impl AsRef<str>], at_most: usize) -> String {
-    let shown = names.iter().take(count_of_items_to_list(names.len(), at_most));
+    let shown = names.iter().take(how_many_items_to_show(names.len(), at_most));
     list(shown.map(AsRef::as_ref), names.len())
 }
 
 /// How many of `total` items a list shows. A single item beyond `at_most` is shown too, since "and 1 more" saves
 /// nothing. A limit of one is exact, because the verdict line for programs has "nodes.json and 1 more".
-pub(crate) fn count_of_items_to_list(total: usize, at_most: usize) -> usize {
+pub(crate) fn how_many_items_to_show(total: usize, at_most: usize) -> usize {
     if at_most > 1 && total.saturating_sub(at_most) == 1 {
         total
     } else {
@@ -81,7 +89,7 @@ pub(super) fn join_with_and(parts: &[impl AsRef<str>]) -> String {
 }
 
 /// Ascending numbers, with ranges: `2`, `2, 4`, `2–4`.
-pub(crate) fn numbers(numbers: &[usize]) -> String {
+pub(crate) fn numbers_as_ranges(numbers: &[usize]) -> String {
     let mut runs: Vec<(usize, usize)> = Vec::new();
     for number in numbers {
         match runs.last_mut() {
@@ -97,7 +105,7 @@ pub(crate) fn numbers(numbers: &[usize]) -> String {
     runs.iter().map(run).collect::<Vec<_>>().join(", ")
 }
 
-/// How long ago something was.
+/// An age in words, in its largest useful unit: "3 hours ago".
 pub(crate) fn age_phrase(seconds: i64) -> String {
     let seconds = seconds.max(0);
     let (number, unit) = match seconds {
@@ -107,7 +115,7 @@ pub(crate) fn age_phrase(seconds: i64) -> String {
         _ => (seconds / 86_400, "day"),
     };
     let number = usize::try_from(number).unwrap_or(usize::MAX);
-    format!("{} ago", count(number, unit))
+    format!("{} ago", count_with_noun(number, unit))
 }
 
 #[cfg(test)]
@@ -119,9 +127,9 @@ mod tests {
         for (number, text) in [(0, "0"), (999, "999"), (1_000, "1,000"), (5_000_000, "5,000,000")] {
             assert_eq!(with_thousands_separators(number), text);
         }
-        assert_eq!(count(1, "node"), "1 node");
-        assert_eq!(count(0, "step"), "0 steps");
-        assert_eq!(count(2, "kube-proxy"), "2 kube-proxies");
+        assert_eq!(count_with_noun(1, "node"), "1 node");
+        assert_eq!(count_with_noun(0, "step"), "0 steps");
+        assert_eq!(count_with_noun(2, "kube-proxy"), "2 kube-proxies");
         assert_eq!(of(9, 5_000, "node"), "9 of 5,000 nodes");
         assert_eq!(of(1, 1, "kubelet"), "1 kubelet");
     }
@@ -134,7 +142,7 @@ mod tests {
             (&[2, 3, 4, 7], "2–4, 7"),
             (&[], ""),
         ] {
-            assert_eq!(numbers(given), text);
+            assert_eq!(numbers_as_ranges(given), text);
         }
     }
 

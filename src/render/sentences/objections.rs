@@ -1,59 +1,66 @@
 //! The words for objections: problems that a good verdict must not hide, such as a control plane that is down.
 
-use super::headline::{node_count_with_verb, out_of_policy_today_clause};
-use super::line::{Clause, Line};
-use super::pools::{Pools, join_first_few_names};
+use super::headline::{node_count_with_is_or_are, out_of_policy_today_clause};
+use super::line::{Headline, HeadlineClause};
+use super::pools::{PoolsOfNodes, join_first_few_names};
 use super::risk;
-use super::rollback::rollback_offer_title;
-use crate::report::{Judgement, Objection};
+use super::rollback::platform_rollback_support_title;
+use crate::report::{Caveat, Judgement};
 
-/// The clauses of a first line for these objections.
-pub(super) fn objection_clauses<'a>(
-    objections: impl IntoIterator<Item = Objection<'a>>,
+/// The parts of a report's first line for problems that a good verdict must not hide, such as a NotReady node.
+pub(super) fn clauses_for_problems_besides_verdict<'a>(
+    caveats: impl IntoIterator<Item = Caveat<'a>>,
     report: &Judgement,
-    pools: &Pools<'_>,
-) -> Vec<Clause> {
+    pools: &PoolsOfNodes<'_>,
+) -> Vec<HeadlineClause> {
     let clause = |objection| match objection {
-        Objection::ControlPlaneDown(own) => Some(control_plane_risk_clause(own)),
-        Objection::KubeProxyDown(own) => Some(Clause::with_short_form(
+        Caveat::ControlPlaneDown(own) => Some(control_plane_risk_clause(own)),
+        Caveat::KubeProxyDown(own) => Some(HeadlineClause::with_short_form(
             risk::title(own),
             risk::title_without_nodes(own),
         )),
-        Objection::NotReady(nodes) => nodes_in_state(nodes.into_iter(), "NotReady"),
-        Objection::OutOfPolicyToday => out_of_policy_today_clause(report, pools),
-        Objection::Cordoned(hosts) => nodes_in_state(hosts.iter(), "cordoned"),
-        Objection::NoRollback(offer) => Some(rollback_offer_title(offer).into()),
+        Caveat::NotReady(nodes) => nodes_in_state_clause(nodes.into_iter(), "NotReady"),
+        Caveat::OutOfPolicyToday => out_of_policy_today_clause(report, pools),
+        Caveat::Cordoned(hosts) => nodes_in_state_clause(hosts.iter(), "cordoned"),
+        Caveat::NoRollback(offer) => Some(platform_rollback_support_title(offer).into()),
     };
-    objections.into_iter().filter_map(clause).collect()
+    caveats.into_iter().filter_map(clause).collect()
 }
 
-/// The clause for a risk `control-plane/not-ready`.
-pub(super) fn control_plane_risk_clause(found_risk: &crate::Risk) -> Clause {
-    Clause::with_short_form(
+/// The part of a report's first line for the risk `control-plane/not-ready`: which part of the control plane does not run.
+pub(super) fn control_plane_risk_clause(found_risk: &crate::Risk) -> HeadlineClause {
+    HeadlineClause::with_short_form(
         risk::title(found_risk),
         "a part of the control plane does not run".to_owned(),
     )
 }
 
-/// The last field of the verdict line: "but: control plane node cp-1 is NotReady". Today's state has a field of its own.
-pub(super) fn verdict_line_field(report: &Judgement) -> Option<String> {
-    let mut objections = report.objections();
-    objections.retain(|it| !matches!(it, Objection::OutOfPolicyToday));
+/// The end of the verdict line, with the problems that a good verdict must not hide: "but: control plane node cp-1 is
+/// NotReady". Being out of policy today is left out, because the line says that elsewhere.
+pub(super) fn caveats_for_verdict_line(report: &Judgement) -> Option<String> {
+    let mut objections = report.caveats_to_answer();
+    objections.retain(|it| !matches!(it, Caveat::OutOfPolicyToday));
     (!objections.is_empty()).then(|| {
-        let clauses = objection_clauses(objections, report, &Pools::new(&report.nodes));
-        Line::new("but: ".to_owned()).with(clauses).unshortened_text()
+        let clauses =
+            clauses_for_problems_besides_verdict(objections, report, &PoolsOfNodes::new(&report.nodes));
+        Headline::new("but: ".to_owned())
+            .with_clauses(clauses)
+            .unshortened_text()
     })
 }
 
 /// The clause that these nodes are in a state: "a and b are cordoned". `None` without a node.
-pub(super) fn nodes_in_state<'a>(nodes: impl Iterator<Item = &'a String>, state: &str) -> Option<Clause> {
+pub(super) fn nodes_in_state_clause<'a>(
+    nodes: impl Iterator<Item = &'a String>,
+    state: &str,
+) -> Option<HeadlineClause> {
     let mut nodes: Vec<&String> = nodes.collect();
     nodes.sort_unstable();
     let is = if nodes.len() == 1 { "is" } else { "are" };
     (!nodes.is_empty()).then(|| {
-        Clause::with_short_form(
+        HeadlineClause::with_short_form(
             format!("{} {is} {state}", join_first_few_names(&nodes)),
-            format!("{} {state}", node_count_with_verb(nodes.len())),
+            format!("{} {state}", node_count_with_is_or_are(nodes.len())),
         )
     })
 }

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use super::numbers::{count, more, names};
-use super::pools::Pools;
+use super::numbers::{count_with_noun, n_more_phrase, names};
+use super::pools::PoolsOfNodes;
 use crate::inventory::component::Component;
 use crate::inventory::gap::GapReason;
-use crate::plan::facts::{Followers, Loss, Outrun, PlanFacts};
+use crate::plan::facts::{LostWhenLagging, NodesLeftTooFarBehind, PlanFacts, PlatformUpgradedNodes};
 use crate::plan::steps::{
-    Alternative, Cause, Direction, Held, NoPlan, Obstacle, Plan, Reason, Remaining, StepNote, Way,
+    Alternative, Direction, NoPlan, Obstacle, ObstacleCause, Plan, PlanStrategy, Reason, Remaining, StepNote,
+    StuckReason,
 };
-use crate::platforms::Keeps;
-use crate::policy::rules::{Allows, Rule, Side};
+use crate::platforms::KeptByUpgrade;
+use crate::policy::rules::{AllowedSkew, Rule, SkewDirection};
 use crate::report::{Judgement, Mode, Report};
 
 pub(crate) fn step_reason_text(reason: &Reason) -> String {
@@ -50,7 +51,7 @@ pub(crate) fn step_reason_text(reason: &Reason) -> String {
 }
 
 /// The reason of a step in few words. `None` if the step is needed only for the target itself.
-pub(crate) fn reason_brief(reason: &Reason) -> Option<String> {
+pub(crate) fn brief_step_reason(reason: &Reason) -> Option<String> {
     Some(match reason {
         Reason::Target { .. } | Reason::Rollback { .. } => return None,
         Reason::BeforeRollback { target, .. } => format!("needed before the rollback to {target}"),
@@ -63,31 +64,31 @@ pub(crate) fn reason_brief(reason: &Reason) -> Option<String> {
     })
 }
 
-/// The text of a step's note for the operator, with `at_most` node names.
-pub(crate) fn note(note: &StepNote, at_most: usize) -> String {
+/// The text of a note on a plan step, such as "cordoned: a, b". Nodes beyond about `max_names` are only counted.
+pub(crate) fn step_note_text(note: &StepNote, max_names: usize) -> String {
     match note {
         StepNote::NotInRollout(nodes) => format!(
             "not in the rollout list, but must be upgraded: {}",
-            names(nodes, at_most)
+            names(nodes, max_names)
         ),
-        StepNote::Fargate(nodes) => format!("Fargate: recreate the pods of {}", names(nodes, at_most)),
-        StepNote::Cordoned(nodes) => format!("cordoned: {}", names(nodes, at_most)),
-        StepNote::NotReady(nodes) => format!("NotReady: {}", names(nodes, at_most)),
+        StepNote::Fargate(nodes) => format!("Fargate: recreate the pods of {}", names(nodes, max_names)),
+        StepNote::Cordoned(nodes) => format!("cordoned: {}", names(nodes, max_names)),
+        StepNote::NotReady(nodes) => format!("NotReady: {}", names(nodes, max_names)),
         StepNote::KubeProxyOnly(nodes) => format!(
             "only the static kube-proxy changes, the kubelet already runs this minor: {}",
-            names(nodes, at_most)
+            names(nodes, max_names)
         ),
         StepNote::Excluded(nodes) => format!(
             "excluded, but their kube-proxy is updated with its DaemonSet: {}",
-            names(nodes, at_most)
+            names(nodes, max_names)
         ),
         StepNote::Rejoin(nodes) => format!(
             "kubeadm upgrades a node by one minor at a time; remove and rejoin these nodes: {}",
-            names(nodes, at_most)
+            names(nodes, max_names)
         ),
         StepNote::MayMeetOlderApiserver(nodes) => format!(
             "Cluster API below 1.33: during the control plane upgrade these kubelets may connect to an older kube-apiserver: {}",
-            names(nodes, at_most)
+            names(nodes, max_names)
         ),
         StepNote::KubeProxyWithFirstApiserver => {
             "kubeadm below 1.28 updates kube-proxy with the first kube-apiserver".to_owned()
@@ -99,13 +100,17 @@ pub(crate) fn note(note: &StepNote, at_most: usize) -> String {
             nodes,
         } => format!(
             "{kind}, from kubelet {kubelet} on {change}: {}",
-            names(nodes, at_most)
+            names(nodes, max_names)
         ),
     }
 }
 
 /// The sentence that counts and names the kubelets below the target, if there are any.
-pub(crate) fn lagging_kubelets(report: &Report, pools: &Pools<'_>, at_most: usize) -> Option<String> {
+pub(crate) fn kubelets_below_target_sentence(
+    report: &Report,
+    pools: &PoolsOfNodes<'_>,
+    max_names: usize,
+) -> Option<String> {
     let nodes: Vec<String> = report
         .lagging_kubelets
         .iter()
@@ -113,47 +118,52 @@ pub(crate) fn lagging_kubelets(report: &Report, pools: &Pools<'_>, at_most: usiz
         .collect();
     let target = report.target.as_ref()?;
     (!nodes.is_empty()).then(|| {
-        let kubelets = count(nodes.len(), "kubelet");
+        let kubelets = count_with_noun(nodes.len(), "kubelet");
         format!(
             "{kubelets} below {}: {}",
             target.text,
-            pools.describe(&nodes, at_most)
+            pools.list_whole_pools_and_other_nodes(&nodes, max_names)
         )
     })
 }
 
 /// The amount of work in a plan: "5 node upgrades in 1 maintenance window, 2 control plane upgrades".
-pub(crate) fn plan_counts(plan: &Plan) -> String {
+pub(crate) fn upgrade_counts_text(plan: &Plan) -> String {
     let (node, control_plane) = match plan.direction {
         Direction::Up => ("node upgrade", "control plane upgrade"),
         Direction::Down => ("node downgrade", "control plane rollback"),
     };
-    let some = |number: usize, noun: &str| (number > 0).then(|| count(number, noun));
+    let some = |number: usize, noun: &str| (number > 0).then(|| count_with_noun(number, noun));
     let stop = plan.obstacle.as_ref().map(|obstacle| match obstacle.hop {
         Some(minor) => format!("stops before {minor}"),
         None => "stops before the target".to_owned(),
     });
     let bound = plan.lower_bound.filter(|_| !plan.proved);
     let parts = [
-        some(plan.node_rolls, node).map(|nodes| with_window_count(nodes, plan.windows)),
+        some(plan.node_rolls, node).map(|nodes| append_maintenance_window_count(nodes, plan.windows)),
         some(plan.kube_proxy_updates, "kube-proxy update"),
         some(plan.hops, control_plane),
         stop,
-        bound.map(|fewest| format!("not proved to be the fewest (at least {})", count(fewest, node))),
+        bound.map(|fewest| {
+            format!(
+                "not proved to be the fewest (at least {})",
+                count_with_noun(fewest, node)
+            )
+        }),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     match (parts.is_empty(), plan.steps.len()) {
         (false, _) => parts.join(", "),
         (true, 0) => "nothing to do".to_owned(),
-        (true, steps) => count(steps, "step"),
+        (true, steps) => count_with_noun(steps, "step"),
     }
 }
 
 /// The heading of a plan, with its counts and then the platform's own work: "5 control plane upgrades · EKS replaces
 /// 3 nodes in each".
 pub(crate) fn plan_heading(plan: &Plan, facts: &PlanFacts) -> String {
-    let counts = plan_counts(plan);
-    match nodes_moved_by_platform(plan, facts) {
+    let counts = upgrade_counts_text(plan);
+    match platform_node_upgrades_phrase(plan, facts) {
         Some(followers) => format!("{counts} · {followers}"),
         None => counts,
     }
@@ -175,48 +185,48 @@ pub(crate) fn possible_extra_node_upgrades(report: &Judgement, plan: &Plan) -> i
         ),
     ];
     let counts = counts.into_iter().filter(|(number, _)| *number > 0);
-    counts.map(move |(number, place)| format!("up to {} {place}", more(number, noun)))
+    counts.map(move |(number, place)| format!("up to {} {place}", n_more_phrase(number, noun)))
 }
 
 /// The nodes that the platform moves with each control plane upgrade: "EKS replaces 3 nodes in each". It follows the
 /// number of those upgrades.
-pub(in crate::render) fn nodes_moved_by_platform(plan: &Plan, facts: &PlanFacts) -> Option<String> {
+pub(in crate::render) fn platform_node_upgrades_phrase(plan: &Plan, facts: &PlanFacts) -> Option<String> {
     let followers = facts.followers.as_ref()?;
     let each = if plan.hops == 1 { "that step" } else { "each" };
     Some(format!(
         "{} {} in {each}",
-        platform_and_verb(followers),
-        count(followers.nodes.len(), "node")
+        platform_name_and_upgrade_verb(followers),
+        count_with_noun(followers.nodes.len(), "node")
     ))
 }
 
 /// The platform, and the verb for what it does to its nodes: "EKS replaces", "k0s upgrades".
-pub(super) fn platform_and_verb(followers: &Followers) -> String {
-    let verb = match followers.keeps {
-        Keeps::Node => "upgrades",
-        Keeps::Name => "restarts",
-        Keeps::Pool | Keeps::Nothing => "replaces",
+pub(super) fn platform_name_and_upgrade_verb(upgraded_nodes: &PlatformUpgradedNodes) -> String {
+    let verb = match upgraded_nodes.keeps {
+        KeptByUpgrade::Node => "upgrades",
+        KeptByUpgrade::Name => "restarts",
+        KeptByUpgrade::Pool | KeptByUpgrade::Nothing => "replaces",
     };
-    format!("{} {verb}", followers.platform.unwrap_or("the platform"))
+    format!("{} {verb}", upgraded_nodes.platform.unwrap_or("the platform"))
 }
 
 /// The warning that the plan leaves nodes further behind than their platform can handle, with the flag that avoids it.
-pub(crate) fn lagging_nodes_warning(lagging: &Outrun, pools: &Pools<'_>) -> String {
-    let who = pools.phrase(&lagging.nodes);
+pub(crate) fn lagging_nodes_warning(lagging: &NodesLeftTooFarBehind, pools: &PoolsOfNodes<'_>) -> String {
+    let who = pools.phrase_for_nodes(&lagging.nodes);
     match lagging.loses {
-        Loss::InPlaceUpgrade => format!(
+        LostWhenLagging::InPlaceUpgrade => format!(
             "This plan leaves {who} two or more minor versions behind, where a worker must be replaced to be \
              upgraded. To upgrade in place: --lockstep"
         ),
-        Loss::Scaling => format!(
+        LostWhenLagging::Scaling => format!(
             "This plan leaves {who} behind the control plane, where a MachineSet with kubeadm bootstrap creates no \
              machine. To keep that short: --lockstep"
         ),
-        Loss::Talosctl => format!(
+        LostWhenLagging::Talosctl => format!(
             "This plan leaves {who} two or more minor versions behind, where each node must be upgraded manually. \
              To let talosctl do it: --lockstep"
         ),
-        Loss::SingleMinors => format!(
+        LostWhenLagging::SingleMinors => format!(
             "This plan leaves {who} two or more minor versions behind, where an agent's upgrade would skip a minor \
              version, against the vendor's advice. To avoid that: --lockstep"
         ),
@@ -224,24 +234,31 @@ pub(crate) fn lagging_nodes_warning(lagging: &Outrun, pools: &Pools<'_>) -> Stri
 }
 
 /// The note that the default plan upgrades nodes which the policy lets stay behind, with the flag that leaves them alone.
-pub(crate) fn note_on_optional_node_upgrades(facts: &PlanFacts, pools: &Pools<'_>) -> Option<String> {
+pub(crate) fn note_on_optional_node_upgrades(facts: &PlanFacts, pools: &PoolsOfNodes<'_>) -> Option<String> {
     (!facts.may_stay.is_empty()).then(|| {
         format!(
             "The policy lets {} stay behind. For the fewest node upgrades: --finish-nodes=false",
-            pools.phrase(&facts.may_stay)
+            pools.phrase_for_nodes(&facts.may_stay)
         )
     })
 }
 
-fn with_window_count(work: String, windows: usize) -> String {
+fn append_maintenance_window_count(work_description: String, windows: usize) -> String {
     match windows {
-        0 => work,
-        windows => format!("{work} in {}", count(windows, "maintenance window")),
+        0 => work_description,
+        windows => format!(
+            "{work_description} in {}",
+            count_with_noun(windows, "maintenance window")
+        ),
     }
 }
 
 /// The nodes that a plan leaves below the `target`, and how to upgrade them too.
-pub(in crate::render) fn nodes_left_older_note(report: &Judgement, plan: &Plan, target: &str) -> String {
+pub(in crate::render) fn note_on_nodes_left_below_target(
+    report: &Judgement,
+    plan: &Plan,
+    target: &str,
+) -> String {
     let (left, all) = (plan.optional.len(), report.summary().judged);
     let every = if left == all && all > 1 { "All " } else { "" };
     let stay = match left {
@@ -251,7 +268,7 @@ pub(in crate::render) fn nodes_left_older_note(report: &Judgement, plan: &Plan, 
     };
     let them = if left == 1 { "it" } else { "them" };
     // The hint for `--lockstep` is then beside this line, and that flag upgrades them too.
-    let has_other_hint = report.plan_facts.nodes_harmed_by_lag().is_some();
+    let has_other_hint = report.plan_facts.nodes_lagging_beyond_platform_limit().is_some();
     let hint = if plan.direction == Direction::Up && !plan.finish_nodes && !has_other_hint {
         format!(" To upgrade {them}: --finish-nodes")
     } else {
@@ -259,32 +276,32 @@ pub(in crate::render) fn nodes_left_older_note(report: &Judgement, plan: &Plan, 
     };
     format!(
         "{every}{} {stay} older than {target}, within policy.{hint}",
-        count(left, "node")
+        count_with_noun(left, "node")
     )
 }
 
 /// The cost of each other way to plan, with its flag, where it differs from that of this plan.
-pub(in crate::render) fn alternative_plan_costs(plan: &Plan) -> Vec<String> {
+pub(in crate::render) fn alternative_plan_cost_lines(plan: &Plan) -> Vec<String> {
     let differs = |other: &&Alternative| (other.node_rolls, other.windows) != (plan.node_rolls, plan.windows);
     plan.alternatives
         .iter()
         .filter(differs)
-        .map(alternative_cost)
+        .map(alternative_plan_cost_line)
         .collect()
 }
 
 /// The cost of another way to plan: "With --node-step one: 16 node upgrades in 1 maintenance window".
-fn alternative_cost(alternative: &Alternative) -> String {
+fn alternative_plan_cost_line(alternative: &Alternative) -> String {
     let way = match alternative.way {
-        Way::Least => "The fewest that the policy allows",
-        Way::NodeStepOne => "With --node-step one",
-        Way::FinishNodes => "With --finish-nodes",
+        PlanStrategy::Least => "The fewest that the policy allows",
+        PlanStrategy::NodeStepOne => "With --node-step one",
+        PlanStrategy::FinishNodes => "With --finish-nodes",
     };
     match alternative.node_rolls {
         0 => format!("{way}: no node upgrade"),
         nodes => format!(
             "{way}: {}",
-            with_window_count(count(nodes, "node upgrade"), alternative.windows)
+            append_maintenance_window_count(count_with_noun(nodes, "node upgrade"), alternative.windows)
         ),
     }
 }
@@ -299,8 +316,8 @@ pub(crate) fn no_plan_explanation(why: NoPlan) -> &'static str {
     }
 }
 
-/// What follows the steps: why the plan stops, which nodes stay below the target, and the cost of the other ways.
-pub(crate) fn notes_after_plan_steps(plan: &Plan, pools: &Pools<'_>, at_most: usize) -> Vec<String> {
+/// The notes below the steps of a plan: why it stops, which nodes stay below the target, and what other plans would cost.
+pub(crate) fn notes_after_plan_steps(plan: &Plan, pools: &PoolsOfNodes<'_>, max_names: usize) -> Vec<String> {
     let mut rest: Vec<String> = plan.obstacle.iter().map(obstacle_text).collect();
     let after = match plan.direction {
         Direction::Up => "after the upgrade these nodes may still run older, supported versions",
@@ -311,15 +328,20 @@ pub(crate) fn notes_after_plan_steps(plan: &Plan, pools: &Pools<'_>, at_most: us
         ("not planned, a version could not be read", &plan.unplanned),
     ];
     let left = left.into_iter().filter(|(_, nodes)| !nodes.is_empty());
-    rest.extend(left.map(|(means, nodes)| format!("{means}: {}", pools.describe(nodes, at_most))));
-    let remaining = remaining_violation_lines(&plan.remaining, at_most).into_iter();
+    rest.extend(left.map(|(means, nodes)| {
+        format!(
+            "{means}: {}",
+            pools.list_whole_pools_and_other_nodes(nodes, max_names)
+        )
+    }));
+    let remaining = remaining_violation_lines(&plan.remaining, max_names).into_iter();
     rest.extend(remaining.map(|text| format!("remains out of policy: {text}")));
-    rest.extend(alternative_plan_costs(plan));
+    rest.extend(alternative_plan_cost_lines(plan));
     rest
 }
 
 /// The lines about what is still out of policy after the plan, one for each rule.
-pub(crate) fn remaining_violation_lines(remaining: &[Remaining], at_most: usize) -> Vec<String> {
+pub(crate) fn remaining_violation_lines(remaining: &[Remaining], max_names: usize) -> Vec<String> {
     let mut by_rule: BTreeMap<&'static Rule, Vec<&str>> = BTreeMap::new();
     for Remaining { object, rule } in remaining {
         by_rule.entry(*rule).or_default().push(object);
@@ -329,7 +351,7 @@ pub(crate) fn remaining_violation_lines(remaining: &[Remaining], at_most: usize)
             "{} ({}): {}",
             describe_broken_rule(rule),
             rule.key(),
-            names(&objects, at_most)
+            names(&objects, max_names)
         )
     });
     lines.collect()
@@ -350,80 +372,85 @@ pub(crate) fn obstacle_text(obstacle: &Obstacle) -> String {
     )
 }
 
-/// The cause that stops a plan.
-pub(crate) fn why_plan_stops(cause: &Cause, object: Option<&str>) -> String {
+/// The words that say why a plan ends before the target. `blocking_object` names the node, pod or instance that is in the
+/// way.
+pub(crate) fn why_plan_stops(cause: &ObstacleCause, blocking_object: Option<&str>) -> String {
     match cause {
-        Cause::TargetBelowNewest { newest } => {
+        ObstacleCause::TargetBelowNewest { newest } => {
             format!("the target is below the newest kube-apiserver, {newest}")
         }
-        Cause::TooOld {
+        ObstacleCause::TooOld {
             component,
             minor,
             newest,
             held,
         } => {
-            let object = object.map_or_default(|object| format!(" of {object}"));
+            let object = blocking_object.map_or_default(|object| format!(" of {object}"));
             format!(
                 "{component} {minor}{object} is too old for a kube-apiserver at {newest}, and {}",
-                self::why_it_cannot_move(*held)
+                self::why_component_cannot_change_version(*held)
             )
         }
-        Cause::TooNew {
+        ObstacleCause::TooNew {
             component,
             minor,
             target,
             held,
         } => {
-            let object = object.map_or_default(|object| format!(" of {object}"));
+            let object = blocking_object.map_or_default(|object| format!(" of {object}"));
             let held = match held {
-                Held::NoStep => "no step that the policy allows makes it older".to_owned(),
-                held => self::why_it_cannot_move(*held),
+                StuckReason::NoStep => "no step that the policy allows makes it older".to_owned(),
+                held => self::why_component_cannot_change_version(*held),
             };
             format!("{component} {minor}{object} is newer than {target}, and {held}")
         }
-        Cause::NoOrder { newest } => format!(
+        ObstacleCause::NoOrder { newest } => format!(
             "no order of steps to kube-apiserver {newest} keeps every kube-proxy within the limit of its kubelet"
         ),
-        Cause::SearchStopped => {
+        ObstacleCause::SearchStopped => {
             "the search stopped because the cluster has too many different versions; a plan may exist"
                 .to_owned()
         }
-        Cause::Refused { broken } => format!(
+        ObstacleCause::Refused { broken } => format!(
             "internal error: the plan failed its own check ({broken}). Please report it: {}",
             env!("CARGO_PKG_REPOSITORY")
         ),
     }
 }
 
-fn why_it_cannot_move(held: Held) -> String {
-    match held {
-        Held::Unread => "a version on that node could not be read, so it is not planned for".to_owned(),
-        Held::NotListed => "its node is not listed".to_owned(),
-        Held::NewerPod { minor } => {
+fn why_component_cannot_change_version(reason: StuckReason) -> String {
+    match reason {
+        StuckReason::Unread => {
+            "a version on that node could not be read, so it is not planned for".to_owned()
+        }
+        StuckReason::NotListed => "its node is not listed".to_owned(),
+        StuckReason::NewerPod { minor } => {
             format!("its workload cannot be updated: a pod of it already runs {minor}")
         }
-        Held::NewerKubelet { minor } => {
+        StuckReason::NewerKubelet { minor } => {
             format!("the node cannot be upgraded before the kube-apiservers reach {minor}")
         }
-        Held::NoStep => "no step that the kube-apiservers allow makes it new enough".to_owned(),
-        Held::Rollback => "it must be upgraded before the rollback".to_owned(),
-        Held::Raised => "it cannot be upgraded before the kube-apiservers".to_owned(),
+        StuckReason::NoStep => "no step that the kube-apiservers allow makes it new enough".to_owned(),
+        StuckReason::Rollback => "it must be upgraded before the rollback".to_owned(),
+        StuckReason::Raised => "it cannot be upgraded before the kube-apiservers".to_owned(),
     }
 }
 
-/// The problem that a broken rule describes.
+/// What it means to break this rule, in few words: "kube-proxy and kubelet too far apart".
 fn describe_broken_rule(rule: &Rule) -> String {
     let component = rule.component.map_or("component", Component::name);
     match rule.allows {
-        Allows::ByTable(_, Side::Older | Side::OlderToday) => {
+        AllowedSkew::ByTable(_, SkewDirection::Older | SkewDirection::OlderToday) => {
             format!("{component} too old for the newest kube-apiserver")
         }
-        Allows::ByTable(_, Side::Newer) => format!("{component} newer than the oldest kube-apiserver"),
-        Allows::ByTable(Component::Kubelet, Side::EitherWay) => {
+        AllowedSkew::ByTable(_, SkewDirection::Newer) => {
+            format!("{component} newer than the oldest kube-apiserver")
+        }
+        AllowedSkew::ByTable(Component::Kubelet, SkewDirection::EitherWay) => {
             "kube-proxy and kubelet too far apart".to_owned()
         }
-        Allows::ByTable(_, Side::EitherWay) => "kube-apiservers too far apart".to_owned(),
-        Allows::InWords(_) => rule.key().to_owned(),
+        AllowedSkew::ByTable(_, SkewDirection::EitherWay) => "kube-apiservers too far apart".to_owned(),
+        AllowedSkew::InWords(_) => rule.key().to_owned(),
     }
 }
 

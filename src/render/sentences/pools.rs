@@ -4,16 +4,16 @@
 use foldhash::{HashMap, HashMapExt as _, HashSet};
 use unicode_width::UnicodeWidthStr;
 
-use super::numbers::{count, count_of_items_to_list, join_with_and, names, of};
-use crate::lists::grouped;
-use crate::render::node_rows::no_pool_label;
+use super::numbers::{count_with_noun, how_many_items_to_show, join_with_and, names, of};
+use crate::lists::group_by_key_in_first_seen_order;
+use crate::render::node_rows::label_for_nodes_without_pool;
 use crate::report::NodeRow;
 
-/// The pools of the judged nodes, and the number of nodes in each.
-pub struct Pools<'a> {
+/// The pool of each node that is checked against the policy, and the number of such nodes in each pool.
+pub struct PoolsOfNodes<'a> {
     of: HashMap<&'a str, Option<&'a str>>,
     sizes: HashMap<Option<&'a str>, usize>,
-    /// The common name of the nodes without a pool.
+    /// The pool name to show for nodes that have no pool.
     loose_name: &'static str,
 }
 
@@ -25,38 +25,39 @@ struct GroupedNodes<'a, 'n> {
 
 /// Up to this number of pools, a list of all pools names them. Beyond it, the list is "all 12 pools".
 const FEW: usize = 8;
-/// How many pools or nodes a phrase names. Up to `SIZED` pools, it also gives the size of each.
+/// How many pools or nodes a sentence names before it only counts the others. With at most `SIZED` pools, it also gives
+/// the number of nodes in each.
 const NAMED: usize = 3;
 const SIZED: usize = 2;
 
 /// A pool, and how many of its nodes are meant: "gpu (2 nodes)", "spot (2 of 5 nodes)".
-pub(super) fn pool_with_node_count(pool: &str, nodes: usize, size: usize) -> String {
-    if nodes < size {
-        format!("{pool} ({})", of(nodes, size, "node"))
+pub(super) fn pool_with_node_count(pool: &str, node_count: usize, pool_size: usize) -> String {
+    if node_count < pool_size {
+        format!("{pool} ({})", of(node_count, pool_size, "node"))
     } else {
-        format!("{pool} ({})", count(nodes, "node"))
+        format!("{pool} ({})", count_with_noun(node_count, "node"))
     }
 }
 
 /// Joins a few names, and counts the rest of a longer list: "a, b and c", or "a, b, c and 9 more".
 pub(super) fn join_first_few_names(all: &[impl AsRef<str>]) -> String {
-    if count_of_items_to_list(all.len(), NAMED) == all.len() {
+    if how_many_items_to_show(all.len(), NAMED) == all.len() {
         join_with_and(all)
     } else {
         names(all, NAMED)
     }
 }
 
-impl<'a> Pools<'a> {
+impl<'a> PoolsOfNodes<'a> {
     pub fn count(&self) -> usize {
         self.sizes.keys().flatten().count()
     }
 
-    /// Lists these pools by name, within a number of columns. Many pools that are all of the cluster's become `all 12
-    /// pools`.
+    /// Lists these pools by name, in at most `columns` terminal columns. If they are many, and the cluster has no others,
+    /// the text is `all 12 pools`.
     pub fn names(&self, pools: &[&str], columns: usize) -> String {
         if pools.len() > FEW && pools.len() == self.count() {
-            return format!("all {}", count(pools.len(), "pool"));
+            return format!("all {}", count_with_noun(pools.len(), "pool"));
         }
         pool_list_within_width(pools, columns)
     }
@@ -68,7 +69,7 @@ impl<'a> Pools<'a> {
             of.insert(row.name.as_str(), *size.key());
             *size.or_default() += 1;
         }
-        let loose_name = no_pool_label(rows);
+        let loose_name = label_for_nodes_without_pool(rows);
         Self {
             of,
             sizes,
@@ -76,8 +77,8 @@ impl<'a> Pools<'a> {
         }
     }
 
-    /// Lists these nodes: whole pools by name and size, other nodes by name, and at most `at_most` of each.
-    pub(crate) fn describe(&self, nodes: &[String], at_most: usize) -> String {
+    /// Lists these nodes: whole pools by name and size, other nodes by name, and at most `max_names` of each.
+    pub(crate) fn list_whole_pools_and_other_nodes(&self, nodes: &[String], max_names: usize) -> String {
         let GroupedNodes {
             mut pools,
             loose: others,
@@ -87,19 +88,19 @@ impl<'a> Pools<'a> {
             .extract_if(.., |(pool, own)| {
                 own.len() > 1 && self.sizes.get(&Some(*pool)) == Some(&own.len())
             })
-            .map(|(pool, own)| format!("pool {pool} ({})", count(own.len(), "node")))
+            .map(|(pool, own)| format!("pool {pool} ({})", count_with_noun(own.len(), "node")))
             .collect();
         let rest: HashSet<&str> = pools.into_iter().flat_map(|(_, own)| own).chain(others).collect();
         let parts: Vec<&String> = nodes.iter().filter(|node| rest.contains(node.as_str())).collect();
-        let lists = [names(&whole, at_most), names(&parts, at_most)];
+        let lists = [names(&whole, max_names), names(&parts, max_names)];
         let lists: Vec<String> = lists.into_iter().filter(|list| !list.is_empty()).collect();
         lists.join("; ")
     }
 
     /// Names these nodes in a sentence: "pools gpu (2 nodes) and kafka (3 nodes)", "563 nodes in pools a, b, c and 9
     /// more".
-    pub(in crate::render) fn phrase(&self, nodes: &[impl AsRef<str>]) -> String {
-        let GroupedNodes { pools, loose } = self.group_for_sentence(nodes);
+    pub(in crate::render) fn phrase_for_nodes(&self, nodes: &[impl AsRef<str>]) -> String {
+        let GroupedNodes { pools, loose } = self.group_by_pool_unless_lone_node(nodes);
         let pooled = match pools.len() {
             0 => None,
             1 => Some(format!("pool {}", self.names_with_node_counts(&pools))),
@@ -108,7 +109,7 @@ impl<'a> Pools<'a> {
                 let names: Vec<&str> = pools.iter().map(|(pool, _)| *pool).collect();
                 Some(format!(
                     "{} in pools {}",
-                    count(nodes.len() - loose.len(), "node"),
+                    count_with_noun(nodes.len() - loose.len(), "node"),
                     join_first_few_names(&names)
                 ))
             }
@@ -117,39 +118,48 @@ impl<'a> Pools<'a> {
             0 => None,
             1 => Some(format!("node {}", loose[0])),
             2..=NAMED => Some(format!("nodes {}", join_with_and(&loose))),
-            many => Some(format!("{} ({})", count(many, "node"), names(&loose, SIZED))),
+            many => Some(format!(
+                "{} ({})",
+                count_with_noun(many, "node"),
+                names(&loose, SIZED)
+            )),
         };
         join_with_and(&pooled.into_iter().chain(loose).collect::<Vec<_>>())
     }
 
-    /// Like [`Self::phrase`], but without the word "pool" if it names few pools: "kafka (3 nodes)".
+    /// Like [`Self::phrase_for_nodes`], but without the word "pool" if it names few pools: "kafka (3 nodes)".
     pub(super) fn phrase_without_word_pool(&self, nodes: &[impl AsRef<str>]) -> String {
-        match self.group_for_sentence(nodes) {
+        match self.group_by_pool_unless_lone_node(nodes) {
             GroupedNodes { pools, loose } if loose.is_empty() && pools.len() <= SIZED => {
                 self.names_with_node_counts(&pools)
             }
-            _ => self.phrase(nodes),
+            _ => self.phrase_for_nodes(nodes),
         }
     }
 
-    /// Where these nodes are: "pool gpu", "pools gpu, db", or their names.
-    pub(super) fn labelled_names(&self, nodes: &[impl AsRef<str>]) -> String {
-        let label = match self.group_for_sentence(nodes) {
+    /// The pools of these nodes, after the word "pool" or "pools": "pools gpu, db". Nodes that belong to no known pool are
+    /// listed by their own names.
+    pub(super) fn list_with_pool_prefix(&self, nodes: &[impl AsRef<str>]) -> String {
+        let label = match self.group_by_pool_unless_lone_node(nodes) {
             GroupedNodes { pools, loose } if pools.is_empty() => return names(&loose, NAMED),
             GroupedNodes { loose, .. } if !loose.is_empty() => "",
             GroupedNodes { pools, .. } if pools.len() == 1 => "pool ",
             _ => "pools ",
         };
-        format!("{label}{}", self.pool_names_of(nodes, NAMED))
+        format!("{label}{}", self.comma_separated_pools_of(nodes, NAMED))
     }
 
     /// Lists only the pools of these nodes, and the nodes that are in none: "gpu, kafka".
-    pub(in crate::render) fn pool_names_of(&self, nodes: &[impl AsRef<str>], at_most: usize) -> String {
-        names(&self.pools_and_other_nodes(nodes), at_most)
+    pub(in crate::render) fn comma_separated_pools_of(
+        &self,
+        nodes: &[impl AsRef<str>],
+        max_names: usize,
+    ) -> String {
+        names(&self.pool_names_then_ungrouped_nodes(nodes), max_names)
     }
 
     /// The names of the pools of these nodes, and then those of the nodes that are in none.
-    pub(super) fn pools_and_other_nodes<'n>(&self, nodes: &'n [impl AsRef<str>]) -> Vec<&'n str>
+    pub(super) fn pool_names_then_ungrouped_nodes<'n>(&self, nodes: &'n [impl AsRef<str>]) -> Vec<&'n str>
     where
         'a: 'n,
     {
@@ -157,9 +167,9 @@ impl<'a> Pools<'a> {
         pools.iter().map(|(pool, _)| *pool).chain(others).collect()
     }
 
-    /// Whether a phrase about these nodes is a plural.
+    /// Whether the phrase that names these nodes by their pools takes a plural verb: it names more than one pool or node.
     pub(super) fn is_phrase_plural(&self, nodes: &[impl AsRef<str>]) -> bool {
-        let GroupedNodes { pools, loose } = self.group_for_sentence(nodes);
+        let GroupedNodes { pools, loose } = self.group_by_pool_unless_lone_node(nodes);
         pools.len() + loose.len() > 1
     }
 
@@ -171,8 +181,9 @@ impl<'a> Pools<'a> {
         join_with_and(&sized.collect::<Vec<_>>())
     }
 
-    /// Groups these nodes like [`Self::group_by_pool`], but a single worker without a pool keeps its own name.
-    fn group_for_sentence<'n>(&self, nodes: &'n [impl AsRef<str>]) -> GroupedNodes<'a, 'n> {
+    /// Groups these nodes by pool, but returns a lone node without a pool ungrouped, so that a sentence gives its own
+    /// name. A Fargate node is still grouped.
+    fn group_by_pool_unless_lone_node<'n>(&self, nodes: &'n [impl AsRef<str>]) -> GroupedNodes<'a, 'n> {
         match nodes {
             // The name of a Fargate node is long, and says nothing.
             [one] if !matches!(self.of.get(one.as_ref()), Some(Some(_))) && self.loose_name != "fargate" => {
@@ -185,8 +196,8 @@ impl<'a> Pools<'a> {
         }
     }
 
-    /// Groups these nodes by pool, in the order of each pool's first node. Nodes that are not listed or not judged
-    /// are returned apart.
+    /// Groups these nodes by pool, in the order of each pool's first node. Nodes that are virtual, excluded or not in the
+    /// cluster's list stay ungrouped.
     fn group_by_pool<'n>(&self, nodes: &'n [impl AsRef<str>]) -> GroupedNodes<'a, 'n> {
         let mut others = Vec::new();
         let known = nodes.iter().map(AsRef::as_ref).filter_map(|node| {
@@ -194,15 +205,15 @@ impl<'a> Pools<'a> {
             others.extend(pool.is_none().then_some(node));
             Some((pool?.unwrap_or(self.loose_name), node))
         });
-        let pools = grouped(known);
+        let pools = group_by_key_in_first_seen_order(known);
         GroupedNodes { pools, loose: others }
     }
 }
 
 /// Lists as many pools as fit into a number of columns, and counts the others.
-pub(crate) fn pool_list_within_width(pools: &[impl AsRef<str>], columns: usize) -> String {
+pub(crate) fn pool_list_within_width(pools: &[impl AsRef<str>], max_width: usize) -> String {
     let whole = names(pools, usize::MAX);
-    if whole.width() <= columns {
+    if whole.width() <= max_width {
         return whole;
     }
     let said = |shown: usize| {
@@ -210,15 +221,15 @@ pub(crate) fn pool_list_within_width(pools: &[impl AsRef<str>], columns: usize) 
         format!(
             "{} and {}",
             names(&pools[..shown], shown),
-            super::more(rest, "pool")
+            super::n_more_phrase(rest, "pool")
         )
     };
-    let fitting = (1..pools.len().saturating_sub(1).min(columns))
+    let fitting = (1..pools.len().saturating_sub(1).min(max_width))
         .rev()
-        .find(|shown| said(*shown).width() <= columns);
+        .find(|shown| said(*shown).width() <= max_width);
     match fitting {
         Some(shown) => said(shown),
-        None => count(pools.len(), "pool"),
+        None => count_with_noun(pools.len(), "pool"),
     }
 }
 
@@ -226,13 +237,13 @@ pub(crate) fn pool_list_within_width(pools: &[impl AsRef<str>], columns: usize) 
 mod tests {
     use super::*;
 
-    fn pools(rows: &[(&'static str, &'static str)]) -> Pools<'static> {
+    fn pools(rows: &[(&'static str, &'static str)]) -> PoolsOfNodes<'static> {
         let pooled = rows.iter().map(|&(name, pool)| (name, Some(pool)));
         let of: HashMap<_, _> = pooled
             .chain(["w1", "w2", "w3"].map(|name| (name, None)))
             .collect();
-        let pools = grouped(of.values().map(|pool| (*pool, ()))).into_iter();
-        Pools {
+        let pools = group_by_key_in_first_seen_order(of.values().map(|pool| (*pool, ()))).into_iter();
+        PoolsOfNodes {
             sizes: pools.map(|(pool, nodes)| (pool, nodes.len())).collect(),
             of,
             loose_name: "workers",
@@ -247,8 +258,14 @@ mod tests {
     fn whole_pools_are_named_as_pools_and_parts_by_name() {
         let pools = pools(&[("a1", "a"), ("a2", "a"), ("b1", "b"), ("b2", "b")]);
         let nodes = owned_strings(&["a1", "a2", "b1", "c1"]);
-        assert_eq!(pools.describe(&nodes, 5), "pool a (2 nodes); b1, c1");
-        assert_eq!(pools.describe(&nodes, 1), "pool a (2 nodes); b1 and 1 more");
+        assert_eq!(
+            pools.list_whole_pools_and_other_nodes(&nodes, 5),
+            "pool a (2 nodes); b1, c1"
+        );
+        assert_eq!(
+            pools.list_whole_pools_and_other_nodes(&nodes, 1),
+            "pool a (2 nodes); b1 and 1 more"
+        );
     }
 
     #[test]
@@ -276,7 +293,7 @@ mod tests {
             (&["b1", "x"], "pool b (1 node) and node x"),
             (&["v", "w", "x", "y", "z"], "5 nodes (v, w and 3 more)"),
         ] {
-            assert_eq!(pools.phrase(nodes), phrase);
+            assert_eq!(pools.phrase_for_nodes(nodes), phrase);
         }
     }
 

@@ -1,33 +1,34 @@
 //! The first line once the control plane has met its goal, and that of `--verify`: whether it is done, or what is left.
 
-use super::cluster::span;
+use super::cluster::minor_range_text;
 use super::finding::title;
 use super::headline::{
-    exclusions_and_assumptions, headline_for_today, out_of_policy_today_clause, unknown_reason_for_gap,
-    why_verdict_is_unknown,
+    exclusions_and_assumptions_phrase, headline_for_today, out_of_policy_today_clause,
+    why_gap_leaves_verdict_unknown, why_verdict_is_unknown,
 };
 use super::health::LEFT_AND_LEAVING;
-use super::line::{Clause, Line};
-use super::objections::{self, nodes_in_state};
-use super::pools::Pools;
+use super::line::{Headline, HeadlineClause};
+use super::objections::{self, nodes_in_state_clause};
+use super::pools::PoolsOfNodes;
 use super::rest::{
-    nodes_below_goal, nodes_outside_goal, not_at_goal_clauses, release_range, share_of_nodes, unknown_patch,
-    unseen_build_note,
+    clauses_for_components_not_at_target, n_of_all_nodes_phrase, nodes_below_target_phrase,
+    note_on_nodes_not_included_in_upgrade, note_on_unconfirmed_vendor_build, release_range_text,
+    unknown_patch_version_note,
 };
 use super::risk;
 use crate::inventory::component::Component;
-use crate::plan::rest::Rest;
-use crate::report::{GateCause, Judgement, Outcome, TargetKind, Verdict, Verified};
+use crate::plan::rest::TargetProgress;
+use crate::report::{GateFailureCause, Judgement, TargetKind, UpgradeOutcome, Verdict, VerifyAnswer};
 
 /// The first line that says whether an upgrade is done, or what is left. `None` if the target is still ahead, or the
 /// report is only about today.
-pub(super) fn progress_line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
-    match report.verified() {
-        Some(Verified::Done) => return Some(done_line(report, pools)),
-        Some(Verified::NotDone) => return Some(not_done_line(report, pools)),
-        Some(Verified::Unknown) => {
-            return Some(unconfirmed_line(
-                &answer_for_goal("UNKNOWN", report),
+pub(super) fn upgrade_progress_headline(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Option<Headline> {
+    match report.verify_answer() {
+        Some(VerifyAnswer::Done) => return Some(headline_for_finished_upgrade(report, pools)),
+        Some(VerifyAnswer::NotDone) => return Some(headline_for_failed_verification(report, pools)),
+        Some(VerifyAnswer::Unknown) => {
+            return Some(headline_for_unknown_progress(
+                &headline_opening_words("UNKNOWN", report),
                 report,
                 pools,
             ));
@@ -35,89 +36,107 @@ pub(super) fn progress_line(report: &Judgement, pools: &Pools<'_>) -> Option<Lin
         None => {}
     }
     let rest = report.rest.as_ref();
-    let is_unfinished = report.outcome == Outcome::Unfinished;
+    let is_unfinished = report.outcome == UpgradeOutcome::Unfinished;
     if report.reached().is_some() && report.in_policy != Some(true) {
         let line = headline_for_today(report, pools);
         return Some(match rest.filter(|_| is_unfinished) {
             Some(rest) => {
                 let change = if rest.is_rollback { "rollback" } else { "upgrade" };
                 let lead = format!("the {change} to {} is not finished", rest.goal);
-                let mut clauses = not_at_goal_clauses(rest, pools).into_iter();
-                line.with(clauses.next().map(|first| first.into_reason_of(&lead)))
-                    .with(clauses)
+                let mut clauses = clauses_for_components_not_at_target(rest, pools).into_iter();
+                line.with_clauses(clauses.next().map(|first| first.prefixed_with_statement(&lead)))
+                    .with_clauses(clauses)
             }
             None => line
-                .with([format!(
+                .with_clauses([format!(
                     "the control plane {}",
                     control_plane_version_phrase(report)
                 )])
-                .with(nodes_outside_goal(report)),
+                .with_clauses(note_on_nodes_not_included_in_upgrade(report)),
         });
     }
-    if report.is_done() {
-        return Some(done_line(report, pools));
+    if report.is_version_change_complete() {
+        return Some(headline_for_finished_upgrade(report, pools));
     }
-    let is_here = |rest: &&Rest| {
+    let is_here = |rest: &&TargetProgress| {
         rest.has_arrived || rest.unknown.contains(&Component::KubeApiserver) && report.path.is_empty()
     };
     let rest = rest
         .filter(is_here)
         .filter(|_| report.verdict != Verdict::Blocked)?;
-    let head = answer_for_goal(&report.verdict.name().to_uppercase(), report);
+    let head = headline_opening_words(&report.verdict.name().to_uppercase(), report);
     Some(match report.outcome {
-        Outcome::Unfinished if is_refused_as_reached(report) => half_finished_line(&head, report, pools),
-        Outcome::Unfinished if rest.has_arrived => {
-            unfinished_line(format!("{head}, which is not finished: "), report, pools)
+        UpgradeOutcome::Unfinished if is_target_refused_as_already_running(report) => {
+            headline_suggesting_allow_reached(&head, report, pools)
         }
-        Outcome::Done => {
-            let state = match nodes_outside_goal(report) {
+        UpgradeOutcome::Unfinished if rest.has_arrived => {
+            headline_for_unfinished_upgrade(format!("{head}, which is not finished: "), report, pools)
+        }
+        UpgradeOutcome::Done => {
+            let state = match note_on_nodes_not_included_in_upgrade(report) {
                 Some(_) => format!(
                     "the control plane already {}",
                     control_plane_version_phrase(report)
                 ),
                 None if report.verdict == Verdict::Ready => {
-                    format!("nothing is left, {}", versions_of_whole_cluster(report, rest))
+                    format!(
+                        "nothing is left, {}",
+                        control_plane_and_node_versions_phrase(report, rest)
+                    )
                 }
-                None => format!("not an upgrade, {}", versions_of_whole_cluster(report, rest)),
+                None => format!(
+                    "not an upgrade, {}",
+                    control_plane_and_node_versions_phrase(report, rest)
+                ),
             };
-            let line = Line::new(format!("{head}: "))
-                .with(not_running_clauses(report, pools))
-                .with([state]);
-            line.with(out_of_policy_today_clause(report, pools))
-                .with(cordoned_clause(report))
-                .with(leaving_node_clauses(report))
-                .with_ending(&caveats_when_done(report))
+            let line = Headline::new(format!("{head}: "))
+                .with_clauses(unhealthy_component_and_node_clauses(report, pools))
+                .with_clauses([state]);
+            line.with_clauses(out_of_policy_today_clause(report, pools))
+                .with_clauses(cordoned_hosts_clause(report))
+                .with_clauses(clauses_for_nodes_being_removed(report))
+                .with_ending(&caveats_for_finished_upgrade(report))
         }
-        _ => unconfirmed_line(&head, report, pools),
+        _ => headline_for_unknown_progress(&head, report, pools),
     })
 }
 
-/// The first words of the line: "READY for a rollback to 1.35 without node/a".
-fn answer_for_goal(word: &str, report: &Judgement) -> String {
+/// The opening words of a report's first line, with the target, exclusions and assumptions: "READY for a rollback to 1.35
+/// without node/a".
+fn headline_opening_words(verdict_word: &str, report: &Judgement) -> String {
     let goal = match (&report.rest, &report.target) {
         (Some(rest), _) if rest.is_rollback => format!("a rollback to {}", rest.goal),
         (Some(rest), _) => rest.goal.to_string(),
         (None, Some(target)) => target.text.clone(),
         (None, None) => report.reached().unwrap_or_default().to_owned(),
     };
-    format!("{word} for {goal}{}", exclusions_and_assumptions(report, ""))
+    format!(
+        "{verdict_word} for {goal}{}",
+        exclusions_and_assumptions_phrase(report, "")
+    )
 }
 
 /// What the control plane really runs: "runs 1.35.5", "is back at 1.34".
 fn control_plane_version_phrase(report: &Judgement) -> String {
-    let minors = span(report.control_plane.oldest, report.control_plane.newest).unwrap_or_default();
+    let minors =
+        minor_range_text(report.control_plane.oldest, report.control_plane.newest).unwrap_or_default();
     match &report.rest {
-        Some(rest) if rest.is_rollback => format!("is back at {}", release_range(&rest.apiservers)),
-        Some(rest) if rest.goal.release.has_patch() => format!("runs {}", release_range(&rest.apiservers)),
+        Some(rest) if rest.is_rollback => format!("is back at {}", release_range_text(&rest.apiservers)),
+        Some(rest) if rest.goal.release.has_patch() => {
+            format!("runs {}", release_range_text(&rest.apiservers))
+        }
         _ => format!("runs {minors}"),
     }
 }
 
 /// What the whole cluster runs: "the control plane and all 3 nodes run 1.36".
-fn versions_of_whole_cluster(report: &Judgement, rest: &Rest) -> String {
+fn control_plane_and_node_versions_phrase(report: &Judgement, progress: &TargetProgress) -> String {
     let all = report.summary().judged;
-    let (nodes, versions) = (share_of_nodes(all, report), release_range(&rest.kubelets));
-    if rest.kubelets == rest.apiservers && !rest.is_rollback {
+    let (nodes, versions) = (
+        n_of_all_nodes_phrase(all, report),
+        release_range_text(&progress.kubelets),
+    );
+    if progress.kubelets == progress.apiservers && !progress.is_rollback {
         return format!("the control plane and {nodes} run {versions}");
     }
     let run = if all == 1 { "runs" } else { "run" };
@@ -127,62 +146,72 @@ fn versions_of_whole_cluster(report: &Judgement, rest: &Rest) -> String {
     )
 }
 
-/// The caveats that end the line of a finished upgrade: an unseen build, an older cloud-controller-manager, and nodes
-/// outside the goal.
-fn caveats_when_done(report: &Judgement) -> String {
+/// The caveats that end the first line of a finished upgrade: a vendor build that some components do not show, an older
+/// cloud-controller-manager, and nodes that the upgrade did not include.
+fn caveats_for_finished_upgrade(report: &Judgement) -> String {
     let rest = report.rest.as_ref();
     let manager = rest.and_then(|it| it.older_cloud_manager);
-    let parts = (rest.and_then(unseen_build_note).into_iter())
+    let parts = (rest.and_then(note_on_unconfirmed_vendor_build).into_iter())
         .chain(manager.map(|minor| format!("{} runs {minor}", Component::CloudControllerManager)))
-        .chain(nodes_outside_goal(report));
+        .chain(note_on_nodes_not_included_in_upgrade(report));
     parts.flat_map(|part| ["; ".to_owned(), part]).collect()
 }
 
-/// Whether a finished upgrade needs no remark: it has no caveat, and nothing is down, cordoned or leaving.
-pub(in crate::render) fn is_plainly_done(report: &Judgement) -> bool {
-    caveats_when_done(report).is_empty()
-        && report.objections_about_health().is_empty()
+/// Whether a finished upgrade needs no remark: its first line has no caveat, no component is down, and no node is cordoned
+/// or being removed.
+pub(in crate::render) fn finished_upgrade_has_no_caveats(report: &Judgement) -> bool {
+    caveats_for_finished_upgrade(report).is_empty()
+        && report.caveats_about_health().is_empty()
         && report.cordoned_hosts.is_empty()
         && report.leaving.is_empty()
 }
 
-fn done_line(report: &Judgement, pools: &Pools<'_>) -> Line {
+fn headline_for_finished_upgrade(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Headline {
     let (conditions, runs) = (
-        exclusions_and_assumptions(report, ""),
+        exclusions_and_assumptions_phrase(report, ""),
         control_plane_version_phrase(report),
     );
-    let buts = objections::objection_clauses(report.objections(), report, pools);
-    let line = match (&report.rest, nodes_outside_goal(report)) {
-        _ if !buts.is_empty() => Line::answer_with_but(&format!("DONE{conditions} by version"))
-            .with(buts)
-            .with_ending(&format!("; the control plane {runs}")),
-        (_, Some(_)) => Line::new(format!("DONE{conditions} for the control plane, which ")).with([runs]),
-        (Some(rest), None) => {
-            Line::new(format!("DONE{conditions}: ")).with([versions_of_whole_cluster(report, rest)])
+    let buts = objections::clauses_for_problems_besides_verdict(report.caveats_to_answer(), report, pools);
+    let line = match (&report.rest, note_on_nodes_not_included_in_upgrade(report)) {
+        _ if !buts.is_empty() => {
+            Headline::starting_with_verdict_then_but(&format!("DONE{conditions} by version"))
+                .with_clauses(buts)
+                .with_ending(&format!("; the control plane {runs}"))
         }
-        (None, None) => Line::new(format!("DONE{conditions}: the control plane already ")).with([runs]),
+        (_, Some(_)) => {
+            Headline::new(format!("DONE{conditions} for the control plane, which ")).with_clauses([runs])
+        }
+        (Some(rest), None) => Headline::new(format!("DONE{conditions}: "))
+            .with_clauses([control_plane_and_node_versions_phrase(report, rest)]),
+        (None, None) => {
+            Headline::new(format!("DONE{conditions}: the control plane already ")).with_clauses([runs])
+        }
     };
-    line.with(leaving_node_clauses(report))
-        .with_ending(&caveats_when_done(report))
+    line.with_clauses(clauses_for_nodes_being_removed(report))
+        .with_ending(&caveats_for_finished_upgrade(report))
 }
 
-fn unfinished_line(head: String, report: &Judgement, pools: &Pools<'_>) -> Line {
-    Line::new(head)
-        .with(not_running_clauses(report, pools))
-        .with(
+fn headline_for_unfinished_upgrade(
+    opening_words: String,
+    report: &Judgement,
+    pools: &PoolsOfNodes<'_>,
+) -> Headline {
+    Headline::new(opening_words)
+        .with_clauses(unhealthy_component_and_node_clauses(report, pools))
+        .with_clauses(
             report
                 .rest
                 .iter()
-                .flat_map(|rest| not_at_goal_clauses(rest, pools)),
+                .flat_map(|rest| clauses_for_components_not_at_target(rest, pools)),
         )
-        .with(unread_version_clauses(report))
-        .with(out_of_policy_today_clause(report, pools))
-        .with(cordoned_clause(report))
-        .with(leaving_node_clauses(report))
+        .with_clauses(unread_version_clauses(report))
+        .with_clauses(out_of_policy_today_clause(report, pools))
+        .with_clauses(cordoned_hosts_clause(report))
+        .with_clauses(clauses_for_nodes_being_removed(report))
 }
 
-/// Whether the target is refused because the kube-apiservers run it already.
-pub(super) fn is_refused_as_reached(report: &Judgement) -> bool {
+/// Whether `--target` is refused because the kube-apiservers already run that version.
+pub(super) fn is_target_refused_as_already_running(report: &Judgement) -> bool {
     report
         .target
         .as_ref()
@@ -207,70 +236,91 @@ pub(super) fn target_already_runs_phrase(report: &Judgement) -> String {
     format!("{who} {already}{}", control_plane_version_phrase(report))
 }
 
-/// The line for the command that began an upgrade or a rollback, typed again after the kube-apiservers have arrived.
-fn half_finished_line(head: &str, report: &Judgement, pools: &Pools<'_>) -> Line {
-    let head = format!("{head}: {}, but ", target_already_runs_phrase(report));
-    unfinished_line(head, report, pools).with_ending(". To go on: --allow-reached")
+/// The first line for a user who repeats the command that began an upgrade or a rollback, when the kube-apiservers run the
+/// target but other components do not. It suggests `--allow-reached`.
+fn headline_suggesting_allow_reached(
+    opening_words: &str,
+    report: &Judgement,
+    pools: &PoolsOfNodes<'_>,
+) -> Headline {
+    let head = format!("{opening_words}: {}, but ", target_already_runs_phrase(report));
+    headline_for_unfinished_upgrade(head, report, pools).with_ending(". To go on: --allow-reached")
 }
 
-/// The line NOT DONE of `--verify`. If nothing is left and everything runs, it names the finding or the risk that
-/// fails the gate.
-fn not_done_line(report: &Judgement, pools: &Pools<'_>) -> Line {
-    let is_explained = report.outcome == Outcome::Unfinished || !report.objections_about_health().is_empty();
+/// The first line of a report when `--verify` answers NOT DONE. If everything is upgraded and running, it names the
+/// finding or the risk that fails the check.
+fn headline_for_failed_verification(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Headline {
+    let is_explained =
+        report.outcome == UpgradeOutcome::Unfinished || !report.caveats_about_health().is_empty();
     let cause = report
-        .gate_causes()
+        .gate_failure_causes()
         .filter(|_| !is_explained)
         .find_map(|cause| match cause {
-            GateCause::Finding(finding) => Some(title(&finding.evidence).into()),
-            GateCause::AllLeaving => Some(super::gate_causes::ALL_LEAVING.to_owned().into()),
-            GateCause::Risk(own) => Some(risk::headline_clause(own)),
+            GateFailureCause::Finding(finding) => Some(title(&finding.evidence).into()),
+            GateFailureCause::AllLeaving => Some(super::gate_causes::ALL_LEAVING.to_owned().into()),
+            GateFailureCause::Risk(own) => Some(risk::headline_clause(own)),
             _ => None,
         });
-    let head = answer_for_goal("NOT DONE", report) + ": ";
+    let head = headline_opening_words("NOT DONE", report) + ": ";
     match cause {
-        Some(cause) => Line::new(head).with([cause]).with(leaving_node_clauses(report)),
-        None => unfinished_line(head, report, pools),
+        Some(cause) => Headline::new(head)
+            .with_clauses([cause])
+            .with_clauses(clauses_for_nodes_being_removed(report)),
+        None => headline_for_unfinished_upgrade(head, report, pools),
     }
 }
 
-fn unconfirmed_line(head: &str, report: &Judgement, pools: &Pools<'_>) -> Line {
+fn headline_for_unknown_progress(
+    opening_words: &str,
+    report: &Judgement,
+    pools: &PoolsOfNodes<'_>,
+) -> Headline {
     let arrived = report.rest.as_ref().filter(|rest| rest.has_arrived);
-    Line::new(format!("{head}: "))
-        .with(not_running_clauses(report, pools))
-        .with(arrived.map(|_| format!("the control plane {}", control_plane_version_phrase(report))))
-        .with(nodes_below_goal(report))
-        .with(unread_version_clauses(report))
-        .with(out_of_policy_today_clause(report, pools))
-        .with(leaving_node_clauses(report))
+    Headline::new(format!("{opening_words}: "))
+        .with_clauses(unhealthy_component_and_node_clauses(report, pools))
+        .with_clauses(arrived.map(|_| format!("the control plane {}", control_plane_version_phrase(report))))
+        .with_clauses(nodes_below_target_phrase(report))
+        .with_clauses(unread_version_clauses(report))
+        .with_clauses(out_of_policy_today_clause(report, pools))
+        .with_clauses(clauses_for_nodes_being_removed(report))
 }
 
-/// The clauses about the unread versions that make it unknown what is left.
+/// The parts of a report's first line that say which versions could not be read, so that the progress of the upgrade is
+/// unknown.
 fn unread_version_clauses(report: &Judgement) -> Vec<String> {
     let rest = report.rest.as_ref();
     let gap = if report.verdict == Verdict::Unknown && !rest.is_some_and(|rest| rest.has_arrived) {
         Some(why_verdict_is_unknown(report))
     } else {
-        let gap = report.not_assessed.iter().find(|gap| gap.hides_versions());
-        gap.map(|gap| unknown_reason_for_gap(gap, report))
+        let gap = report
+            .not_assessed
+            .iter()
+            .find(|gap| gap.is_required_and_hides_versions());
+        gap.map(|gap| why_gap_leaves_verdict_unknown(gap, report))
     };
     gap.into_iter()
-        .chain(rest.and_then(|rest| unknown_patch(report, rest)))
+        .chain(rest.and_then(|rest| unknown_patch_version_note(report, rest)))
         .collect()
 }
 
 /// The clauses for components that do not run, and for NotReady nodes.
-fn not_running_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
-    objections::objection_clauses(report.objections_about_health(), report, pools)
+fn unhealthy_component_and_node_clauses(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Vec<HeadlineClause> {
+    objections::clauses_for_problems_besides_verdict(report.caveats_about_health(), report, pools)
 }
 
-fn cordoned_clause(report: &Judgement) -> Option<Clause> {
-    nodes_in_state(report.cordoned_hosts.iter(), "cordoned")
+fn cordoned_hosts_clause(report: &Judgement) -> Option<HeadlineClause> {
+    nodes_in_state_clause(report.cordoned_hosts.iter(), "cordoned")
 }
 
-fn leaving_node_clauses(report: &Judgement) -> impl Iterator<Item = Clause> {
-    let is_left = |node: &&String| report.rest.as_ref().is_some_and(|rest| rest.is_left(node));
+fn clauses_for_nodes_being_removed(report: &Judgement) -> impl Iterator<Item = HeadlineClause> {
+    let is_left = |node: &&String| {
+        report
+            .rest
+            .as_ref()
+            .is_some_and(|rest| rest.has_work_left_on_node(node))
+    };
     let (left, others): (Vec<_>, Vec<_>) = report.leaving.iter().partition(is_left);
-    nodes_in_state(left.into_iter(), LEFT_AND_LEAVING)
+    nodes_in_state_clause(left.into_iter(), LEFT_AND_LEAVING)
         .into_iter()
-        .chain(nodes_in_state(others.into_iter(), "leaving"))
+        .chain(nodes_in_state_clause(others.into_iter(), "leaving"))
 }

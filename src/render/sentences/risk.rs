@@ -1,22 +1,22 @@
 //! Texts for risks, and for what was not checked.
 
 use super::health::{
-    START_CONTROLLER, container_trouble, describe_node_command, log_command, missing_components,
+    START_CONTROLLER, container_problem_text, describe_node_command, log_command, missing_components_phrase,
 };
-use super::line::Clause;
-use super::numbers::{count, names, numbers, of};
+use super::line::HeadlineClause;
+use super::numbers::{count_with_noun, names, numbers_as_ranges, of};
 use crate::advice::EtcdPatchBy;
 use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::daemon_set::kind_and_name_for_kubectl;
 use crate::inventory::extras::{BudgetOperator, ExtraList};
-use crate::inventory::gap::Grant;
-use crate::inventory::health::{OperatorState, UnwellOperator};
+use crate::inventory::gap::RbacGrant;
+use crate::inventory::health::{OperatorState, UnhealthyOperator};
 use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
 use crate::platforms::{EmbeddedEtcd, kops};
 use crate::risks::{
-    CRI_O_REMEDY, CgroupEvidence, Check, Evidence, Mismatch, NoRoom, NotReady, OLD_CHAINS_REMEDY, Risk,
-    Unchecked, Why,
+    AutoscalerMismatch, CRI_O_REMEDY, CgroupEvidence, Evidence, NoRoom, NotReady, OLD_CHAINS_REMEDY, Risk,
+    RiskCheck, Unchecked, UncheckedReason,
 };
 use crate::typed_words::shell_word;
 
@@ -24,15 +24,15 @@ const NAMES: usize = 3;
 
 /// The title of a risk: one line that says what was seen, and on which nodes. It has no step numbers.
 pub(crate) fn title(risk: &Risk) -> String {
-    match control_plane_title(risk).or_else(|| worker_health_title(risk)) {
+    match control_plane_health_risk_title(risk).or_else(|| worker_health_risk_title(risk)) {
         Some(line) => line,
         None if risk.nodes().is_empty() => title_without_nodes(risk),
-        None => format!("{}: {}", title_without_nodes(risk), affected_nodes(risk)),
+        None => format!("{}: {}", title_without_nodes(risk), affected_nodes_phrase(risk)),
     }
 }
 
 /// The title of a risk `control-plane/not-ready`, which also fits into the first line of a report.
-fn control_plane_title(risk: &Risk) -> Option<String> {
+fn control_plane_health_risk_title(risk: &Risk) -> Option<String> {
     Some(match (&risk.evidence, risk.nodes()) {
         (Evidence::ControlPlaneNodeNotReady, [node]) => format!("control plane node {node} is NotReady"),
         (Evidence::ControlPlaneNodeNotReady, nodes) => {
@@ -40,7 +40,9 @@ fn control_plane_title(risk: &Risk) -> Option<String> {
         }
         (Evidence::ControllerDown, [host]) => format!("controller {host} does not run"),
         (Evidence::ControllerDown, hosts) => format!("controllers {} do not run", names(hosts, NAMES)),
-        (Evidence::Missing(own), nodes) => format!("{} on {}", missing_components(own), names(nodes, NAMES)),
+        (Evidence::Missing(own), nodes) => {
+            format!("{} on {}", missing_components_phrase(own), names(nodes, NAMES))
+        }
         (Evidence::NotRunning { name, container }, nodes) => {
             let place = match (nodes, container) {
                 ([], Some(container)) => format!("in pod {}", container.pod),
@@ -48,7 +50,7 @@ fn control_plane_title(risk: &Risk) -> Option<String> {
             };
             let state = container
                 .as_ref()
-                .map_or_else(|| "does not run (NotReady)".to_owned(), container_trouble);
+                .map_or_else(|| "does not run (NotReady)".to_owned(), container_problem_text);
             format!("{name} {place} {state}")
         }
         _ => return None,
@@ -56,7 +58,7 @@ fn control_plane_title(risk: &Risk) -> Option<String> {
 }
 
 /// The title of a risk about the health of workers. It names them, and also fits into the first line.
-fn worker_health_title(risk: &Risk) -> Option<String> {
+fn worker_health_risk_title(risk: &Risk) -> Option<String> {
     let (nodes, named) = (risk.nodes(), names(risk.nodes(), NAMES));
     let are = |state: &str| match nodes {
         [_] => format!("node {named} is {state}"),
@@ -80,11 +82,11 @@ fn worker_health_title(risk: &Risk) -> Option<String> {
             format!(
                 "kube-proxy in {} {}",
                 kind_and_name_for_kubectl(&first.pod),
-                container_trouble(first)
+                container_problem_text(first)
             )
         }
         Evidence::KubeProxy { first, .. } if nodes.len() == 1 => {
-            format!("kube-proxy on {named} {}", container_trouble(first))
+            format!("kube-proxy on {named} {}", container_problem_text(first))
         }
         Evidence::KubeProxy { reasons, of: all, .. } => format!(
             "kube-proxy does not run on {} ({})",
@@ -107,7 +109,7 @@ fn worker_health_title(risk: &Risk) -> Option<String> {
     })
 }
 
-/// What was seen for a risk, without the nodes.
+/// The title of a risk without the affected nodes: "kube-proxy does not run".
 pub(in crate::render) fn title_without_nodes(risk: &Risk) -> String {
     match &risk.evidence {
         Evidence::ImageEnds { image, last, .. } => format!("{image} has no image after {last}"),
@@ -157,11 +159,11 @@ pub(in crate::render) fn title_without_nodes(risk: &Risk) -> String {
             format!("CRI-O {runtime} runs with kubelet {kubelet}")
         }
         Evidence::Autoscaler { minor, mismatch } => match *mismatch {
-            Mismatch::Newer(oldest) => {
+            AutoscalerMismatch::Newer(oldest) => {
                 format!("cluster-autoscaler {minor} is newer than kube-apiserver {oldest}")
             }
-            Mismatch::Behind(other) | Mismatch::BehindTarget(other) => {
-                let is = if *mismatch == Mismatch::Behind(other) {
+            AutoscalerMismatch::Behind(other) | AutoscalerMismatch::BehindTarget(other) => {
+                let is = if *mismatch == AutoscalerMismatch::Behind(other) {
                     "is"
                 } else {
                     "would be"
@@ -199,12 +201,12 @@ pub(in crate::render) fn title_without_nodes(risk: &Risk) -> String {
         }
         Evidence::ControlPlaneNodeNotReady => "A control plane node is NotReady".to_owned(),
         Evidence::ControllerDown => "A k0s controller does not run".to_owned(),
-        Evidence::Missing(own) => format!("{} on a control plane node", missing_components(own)),
+        Evidence::Missing(own) => format!("{} on a control plane node", missing_components_phrase(own)),
         Evidence::NotRunning { name, container } => match container {
             Some(container) => format!("{name} does not run in pod {}", container.pod),
             None => format!("{name} is on a NotReady node"),
         },
-        Evidence::Operator(UnwellOperator {
+        Evidence::Operator(UnhealthyOperator {
             name, state, trouble, ..
         }) => {
             let state = match state {
@@ -262,7 +264,7 @@ pub(in crate::render) fn title_without_nodes(risk: &Risk) -> String {
 
 /// A risk as a clause of the first line: its [`title`], and a short form without the nodes. It follows a colon, so
 /// only a name keeps its capital.
-pub(super) fn headline_clause(risk: &Risk) -> Clause {
+pub(super) fn headline_clause(risk: &Risk) -> HeadlineClause {
     let begins_with_name = match &risk.evidence {
         Evidence::CgroupV1 { sign, .. } => *sign != CgroupEvidence::Label,
         Evidence::OperatorBudgets { operator, .. } => *operator != BudgetOperator::CloudNativePg,
@@ -282,11 +284,12 @@ pub(super) fn headline_clause(risk: &Risk) -> Clause {
         }
         text
     });
-    Clause::with_short_form(title, short).with_names_below(affected_nodes(risk))
+    HeadlineClause::with_short_form(title, short).with_text_below_if_shortened(affected_nodes_phrase(risk))
 }
 
-/// The text by which to find this risk in a line: the [`title`] without its first letter, which may have either case.
-pub(super) fn title_without_first_letter(risk: &Risk) -> String {
+/// The text to search for, to find out whether a line mentions this risk: its [`title`] without the first letter, which
+/// the line may have in either case.
+pub(super) fn title_fragment_for_searching(risk: &Risk) -> String {
     title(risk).chars().skip(1).collect()
 }
 
@@ -307,21 +310,21 @@ pub(in crate::render) fn retry_hint(risk: &Risk) -> Option<&'static str> {
 }
 
 /// The title of a risk, after the numbers of the steps that it concerns.
-pub(crate) fn line(risk: &Risk) -> String {
+pub(crate) fn title_with_step_numbers(risk: &Risk) -> String {
     match risk.steps() {
         [] => title(risk),
         [step] => format!("step {step}: {}", title(risk)),
-        steps => format!("steps {}: {}", numbers(steps), title(risk)),
+        steps => format!("steps {}: {}", numbers_as_ranges(steps), title(risk)),
     }
 }
 
 /// The nodes of a risk: `3 nodes in pool gpu`, or `node gpu-1 in pool gpu`.
-pub(super) fn affected_nodes(risk: &Risk) -> String {
+pub(super) fn affected_nodes_phrase(risk: &Risk) -> String {
     let (nodes, pools) = (risk.nodes(), risk.pools());
     let which = match nodes {
         [node] => format!("node {node}"),
         _ if risk.without_pool > 0 => return format!("nodes {}", names(nodes, NAMES)),
-        _ => count(nodes.len(), "node"),
+        _ => count_with_noun(nodes.len(), "node"),
     };
     match pools {
         [] => which,
@@ -330,7 +333,7 @@ pub(super) fn affected_nodes(risk: &Risk) -> String {
     }
 }
 
-/// What to do about a risk, before its step or instead of it.
+/// What to do about a risk, before the plan step that it concerns or instead of that step.
 pub(crate) fn remediation(risk: &Risk) -> String {
     let step = if risk.steps().is_empty() {
         "the next step"
@@ -348,7 +351,7 @@ pub(crate) fn remediation(risk: &Risk) -> String {
              replaced or added by an autoscaler."
         ),
         Evidence::EtcdPatch { etcd, needed, chosen_by, has_newer_server, .. } => {
-            etcd_remedy(etcd, needed, *chosen_by, *has_newer_server)
+            embedded_etcd_patch_remedy(etcd, needed, *chosen_by, *has_newer_server)
         }
         Evidence::KubeadmEtcd { upgrade, patch, .. } => kubeadm_etcd_remedy(&upgrade.needs, *patch),
         Evidence::TalosEnds { talos, last, .. } => {
@@ -369,15 +372,15 @@ pub(crate) fn remediation(risk: &Risk) -> String {
         ),
         Evidence::CriO { .. } => CRI_O_REMEDY.to_owned(),
         Evidence::Autoscaler { mismatch, .. } => match mismatch {
-            Mismatch::Newer(minor) | Mismatch::Behind(minor) => {
+            AutoscalerMismatch::Newer(minor) | AutoscalerMismatch::Behind(minor) => {
                 format!("Run cluster-autoscaler {minor}, and upgrade it after each control plane upgrade.")
             }
-            Mismatch::BehindTarget(_) => {
+            AutoscalerMismatch::BehindTarget(_) => {
                 "Upgrade cluster-autoscaler to the control plane's minor version after each control plane upgrade."
                     .to_owned()
             }
         },
-        Evidence::Budget { is_uncounted, cordoned, then, .. } => budget_remedy(*is_uncounted, cordoned, *then),
+        Evidence::Budget { is_uncounted, cordoned, then, .. } => disruption_budget_remedy(*is_uncounted, cordoned, *then),
         Evidence::SeveralBudgets { .. } => "Change the selectors first, so that each pod has one PDB.".to_owned(),
         Evidence::OperatorBudgets { operator, .. } => match operator {
             BudgetOperator::Longhorn => "Longhorn removes these PDBs by itself during the drain. One stays while its \
@@ -445,10 +448,13 @@ const LEAVE_CORDONED: &str = "Leave a worker cordoned while its kubelet has a ne
     unless all workers are too new or you know that new pods start there. Run 'kubectl uncordon' for the others that are \
     healthy. If all must stay cordoned, add a worker that is not too new before any drain.";
 
-/// The general remedy of a kind of risk. If the cluster's `risks` have a cordoned worker that is too new, it does not
-/// say to uncordon that worker.
-pub(in crate::render) fn remedy_for_check(check: &Check, risks: &[Risk]) -> &'static str {
-    let own = risks.iter().find(|risk| risk.key() == check.key);
+/// The general remedy for a kind of risk. If `cluster_risks` show a cordoned worker whose kubelet is too new, the text
+/// does not advise to uncordon that worker.
+pub(in crate::render) fn general_remedy_for_risk_kind(
+    check: &RiskCheck,
+    cluster_risks: &[Risk],
+) -> &'static str {
+    let own = cluster_risks.iter().find(|risk| risk.key() == check.key);
     match own.map(|risk| &risk.evidence) {
         Some(Evidence::Cordoned {
             has_too_new: true, ..
@@ -457,9 +463,14 @@ pub(in crate::render) fn remedy_for_check(check: &Check, risks: &[Risk]) -> &'st
     }
 }
 
-fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>, has_newer_server: bool) -> String {
+fn embedded_etcd_patch_remedy(
+    etcd: &EmbeddedEtcd,
+    needed_release: &str,
+    platform_choosing_release: Option<&str>,
+    any_server_exceeds_needed_release: bool,
+) -> String {
     let patch = &etcd.upgrade.needs;
-    if let Some(platform) = chosen_by {
+    if let Some(platform) = platform_choosing_release {
         return format!(
             "{platform} chooses this release, so change nothing on the nodes. Take a snapshot of etcd, and ask \
              {platform}'s makers which of their releases brings etcd {patch} before this upgrade."
@@ -468,14 +479,14 @@ fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>, has_n
     let trap = etcd.backported.map(|first| {
         format!(" Do not take the latest patch in its place: from {first} on, they have the next minor version of etcd already.")
     });
-    let upgrade = if has_newer_server {
+    let upgrade = if any_server_exceeds_needed_release {
         format!(
-            "First upgrade these servers manually, one at a time, to {needed}, which has etcd {patch} or newer. Leave the \
+            "First upgrade these servers manually, one at a time, to {needed_release}, which has etcd {patch} or newer. Leave the \
              servers that are already beyond that release as they are."
         )
     } else {
         format!(
-            "First upgrade every server to {needed}, which has etcd {patch} or newer: --target {needed} plans that."
+            "First upgrade every server to {needed_release}, which has etcd {patch} or newer: --target {needed_release} plans that."
         )
     };
     format!(
@@ -484,12 +495,12 @@ fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>, has_n
     )
 }
 
-fn kubeadm_etcd_remedy(needs: &semver::Version, patch: EtcdPatchBy) -> String {
+fn kubeadm_etcd_remedy(needed_etcd_version: &semver::Version, how_to_patch: EtcdPatchBy) -> String {
     let tag = format!(
-        "etcd.local.imageTag in the ConfigMap kubeadm-config to an image of {needs} or a later patch"
+        "etcd.local.imageTag in the ConfigMap kubeadm-config to an image of {needed_etcd_version} or a later patch"
     );
     let waiver = "If you set the tag only for this step, or pass --etcd-upgrade=false, accept this risk with a waiver.";
-    match patch {
+    match how_to_patch {
         EtcdPatchBy::TagBefore(minor) => format!(
             "Just before this step, set {tag}. Then run 'kubeadm upgrade apply' for the running patch of {minor} on one control plane \
              node, and 'kubeadm upgrade node' on the others, one at a time. Then remove the tag. Both commands discard manual \
@@ -500,20 +511,24 @@ fn kubeadm_etcd_remedy(needs: &semver::Version, patch: EtcdPatchBy) -> String {
             "First set {tag}. This step then installs that; remove the tag after it, as the runbook says. {waiver}"
         ),
         EtcdPatchBy::Kubespray(minor) => format!(
-            "Just before this step, use a Kubespray release that has etcd {needs} or a later patch. Leave kube_version at the \
+            "Just before this step, use a Kubespray release that has etcd {needed_etcd_version} or a later patch. Leave kube_version at the \
              running patch of {minor}, and run the play for kube_control_plane:etcd as in this step, with its warnings."
         ),
         EtcdPatchBy::Hand(kubeadm) => format!(
-            "First upgrade these members to {needs} as etcd describes it, because kubeadm {kubeadm} may fail to start that \
+            "First upgrade these members to {needed_etcd_version} as etcd describes it, because kubeadm {kubeadm} may fail to start that \
              etcd. Before this step, etcd.local.imageTag in the ConfigMap kubeadm-config must not name that minor version \
              of etcd either."
         ),
     }
 }
 
-fn budget_remedy(has_uncountable_pods: bool, cordoned: &[String], then: Option<&str>) -> String {
-    let cause = (!has_uncountable_pods && !cordoned.is_empty()).then(|| {
-        let nodes = names(cordoned, NAMES);
+fn disruption_budget_remedy(
+    has_uncountable_pods: bool,
+    cordoned_nodes: &[String],
+    closing_sentence: Option<&str>,
+) -> String {
+    let cause = (!has_uncountable_pods && !cordoned_nodes.is_empty()).then(|| {
+        let nodes = names(cordoned_nodes, NAMES);
         format!("If its pods are pending, they may be waiting for a cordoned node: {nodes}.")
     });
     let remedy = if has_uncountable_pods {
@@ -525,7 +540,7 @@ fn budget_remedy(has_uncountable_pods: bool, cordoned: &[String], then: Option<&
         "Add replicas, repair the pods that are not ready, or relax the PDB first. A relaxed PDB lets any \
          drain or autoscaler evict its pods at once, so restore it after the step."
     };
-    let then = then.unwrap_or("kubectl drain waits until the PDB allows a disruption, but a platform's own upgrade may override it.");
+    let then = closing_sentence.unwrap_or("kubectl drain waits until the PDB allows a disruption, but a platform's own upgrade may override it.");
     let sentences: Vec<&str> = cause.as_deref().into_iter().chain([remedy, then]).collect();
     sentences.join(" ")
 }
@@ -558,36 +573,36 @@ const fn not_ready_remedy(why: &NotReady) -> &'static str {
 /// <https://kubernetes.io/docs/concepts/architecture/cgroups/#check-cgroup-version>.
 const CGROUP_VERSION: &str = "stat -fc %T /sys/fs/cgroup/";
 
-/// The kubectl command that shows whether the risk still exists; with `flags`, it connects to the same cluster.
-pub(crate) fn command_to_verify_risk(risk: &Risk, flags: &str) -> Option<String> {
+/// The kubectl command that shows whether the risk still exists; with `kubectl_flags`, it connects to the same cluster.
+pub(crate) fn command_to_verify_risk(risk: &Risk, kubectl_flags: &str) -> Option<String> {
     Some(match &risk.evidence {
         Evidence::Budget { namespace, name, .. } => {
             let (budget, namespace) = (shell_word(&format!("pdb/{name}")), shell_word(namespace));
-            format!("kubectl get {budget} -n {namespace}{flags}")
+            format!("kubectl get {budget} -n {namespace}{kubectl_flags}")
         }
         Evidence::SeveralBudgets { namespace, .. } => {
-            format!("kubectl describe pdb -n {}{flags}", shell_word(namespace))
+            format!("kubectl describe pdb -n {}{kubectl_flags}", shell_word(namespace))
         }
         Evidence::NotRunning {
             container: Some(container),
             ..
         }
-        | Evidence::KubeProxy { first: container, .. } => log_command(container, flags),
+        | Evidence::KubeProxy { first: container, .. } => log_command(container, kubectl_flags),
         Evidence::NotRunning { container: None, .. }
         | Evidence::ControlPlaneNodeNotReady
         | Evidence::NoKubeProxy
-        | Evidence::NotReady(_) => describe_node_command(risk.nodes().first()?, flags),
-        Evidence::ControllerDown => format!("kubectl get leases -n {LEASE_NAMESPACE}{flags}"),
+        | Evidence::NotReady(_) => describe_node_command(risk.nodes().first()?, kubectl_flags),
+        Evidence::ControllerDown => format!("kubectl get leases -n {LEASE_NAMESPACE}{kubectl_flags}"),
         Evidence::Missing(_) => {
             let on_node = shell_word(&format!("spec.nodeName={}", risk.nodes().first()?));
-            format!("kubectl get pods -n {COMPONENT_NAMESPACE} --field-selector {on_node}{flags}")
+            format!("kubectl get pods -n {COMPONENT_NAMESPACE} --field-selector {on_node}{kubectl_flags}")
         }
         Evidence::Cordoned { .. } => {
-            format!("kubectl get nodes --field-selector spec.unschedulable=true{flags}")
+            format!("kubectl get nodes --field-selector spec.unschedulable=true{kubectl_flags}")
         }
         Evidence::Operator(operator) => {
             format!(
-                "kubectl describe {}{flags}",
+                "kubectl describe {}{kubectl_flags}",
                 shell_word(&format!("clusteroperator/{}", operator.name))
             )
         }
@@ -595,26 +610,30 @@ pub(crate) fn command_to_verify_risk(risk: &Risk, flags: &str) -> Option<String>
     })
 }
 
-/// A line that says what was not checked, and why.
-pub(crate) fn unchecked(unchecked: &Unchecked) -> String {
+/// A line that says which check for risks (of drains or of k0s controllers) was not made, and why.
+pub(crate) fn what_was_not_checked_and_why(unchecked: &Unchecked) -> String {
     let why = match &unchecked.0 {
-        Why::Failed(list, fault) => format!("cannot list {}: {}", permission_for_list(*list).resource, fault),
-        Why::TooManyBudgets(left) => {
+        UncheckedReason::Failed(list, fault) => {
+            format!("cannot list {}: {}", permission_for_list(*list).resource, fault)
+        }
+        UncheckedReason::TooManyBudgets(left) => {
             format!(
                 "too many PDBs allow no disruption; {} not followed to the pods",
-                count(*left, "PDB")
+                count_with_noun(*left, "PDB")
             )
         }
-        Why::TooManyNamespaces(left) => format!(
+        UncheckedReason::TooManyNamespaces(left) => format!(
             "too many namespaces have several PDBs; {} not searched for a pod with two",
-            count(*left, "namespace")
+            count_with_noun(*left, "namespace")
         ),
-        Why::NoBudgets => {
+        UncheckedReason::NoBudgets => {
             "PodDisruptionBudgets need a live cluster, or a dump from save --check-drains".to_owned()
         }
-        Why::NoControlNodes => "no ControlNode was found".to_owned(),
-        Why::NoControllerLeases => format!("no Lease in {LEASE_NAMESPACE} shows which ControlNodes run"),
-        Why::NoControllerVersion(controllers) => {
+        UncheckedReason::NoControlNodes => "no ControlNode was found".to_owned(),
+        UncheckedReason::NoControllerLeases => {
+            format!("no Lease in {LEASE_NAMESPACE} shows which ControlNodes run")
+        }
+        UncheckedReason::NoControllerVersion(controllers) => {
             format!("no ControlNode has the version of {}", names(controllers, NAMES))
         }
     };
@@ -626,24 +645,26 @@ pub(crate) fn unchecked(unchecked: &Unchecked) -> String {
 }
 
 /// The kubectl command that checks by hand what could not be checked.
-pub(crate) fn command_to_check_by_hand(unchecked: &Unchecked, flags: &str) -> String {
+pub(crate) fn command_to_check_by_hand(unchecked: &Unchecked, kubectl_flags: &str) -> String {
     match unchecked.0 {
-        _ if unchecked.is_about_drains() => format!("kubectl get poddisruptionbudgets -A{flags}"),
-        Why::Failed(ExtraList::ControllerLeases, _) | Why::NoControllerLeases => {
-            format!("kubectl get leases -n {LEASE_NAMESPACE}{flags}")
+        _ if unchecked.is_about_drains() => format!("kubectl get poddisruptionbudgets -A{kubectl_flags}"),
+        UncheckedReason::Failed(ExtraList::ControllerLeases, _) | UncheckedReason::NoControllerLeases => {
+            format!("kubectl get leases -n {LEASE_NAMESPACE}{kubectl_flags}")
         }
         _ => format!(
-            "kubectl get controlnodes -o custom-columns=NAME:.metadata.name,VERSION:.status.k0sVersion{flags}"
+            "kubectl get controlnodes -o custom-columns=NAME:.metadata.name,VERSION:.status.k0sVersion{kubectl_flags}"
         ),
     }
 }
 
-/// The commands that grant the missing right, if the request was forbidden to a user who is logged in.
+/// The commands that grant the permission which a check for risks lacked. `None` unless the request was forbidden to a user
+/// who is logged in.
 pub(crate) fn commands_to_grant_missing_access(unchecked: &Unchecked) -> Option<String> {
-    let Why::Failed(list, fault @ ReadFault::Status { code: 403, user, .. }) = &unchecked.0 else {
+    let UncheckedReason::Failed(list, fault @ ReadFault::Status { code: 403, user, .. }) = &unchecked.0
+    else {
         return None;
     };
-    let mut grant = Grant {
+    let mut grant = RbacGrant {
         user: user.clone(),
         ..permission_for_list(*list)
     };
@@ -651,17 +672,17 @@ pub(crate) fn commands_to_grant_missing_access(unchecked: &Unchecked) -> Option<
     if unchecked.is_about_drains() {
         (grant.group, grant.resource) = ("policy", "pods,poddisruptionbudgets");
     }
-    (!fault.is_anonymous()).then(|| super::gap::grant_commands(&grant))
+    (!fault.is_refusal_of_anonymous_user()).then(|| super::gap::grant_commands(&grant))
 }
 
-fn permission_for_list(list: ExtraList) -> Grant {
+fn permission_for_list(list: ExtraList) -> RbacGrant {
     let (group, resource, namespace) = match list {
         ExtraList::ControlNodes => ("autopilot.k0sproject.io", "controlnodes", None),
         ExtraList::ControllerLeases => ("coordination.k8s.io", "leases", Some(LEASE_NAMESPACE)),
         ExtraList::Budgets => ("policy", "poddisruptionbudgets", None),
         ExtraList::BudgetPods => ("", "pods", None),
     };
-    Grant {
+    RbacGrant {
         group,
         resource,
         namespace: namespace.map(str::to_owned),

@@ -2,15 +2,15 @@
 
 use std::fmt;
 
-use super::numbers::{count, names};
-use super::subjects::{NAMES, count_affected, join_with_semicolons, subject_names};
+use super::numbers::{count_with_noun, names};
+use super::subjects::{NAMES, affected_count_text_and_is_one, join_with_semicolons, subject_names};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::platforms::{Offered, WayBack};
 use crate::policy::evidence::{MustGoFirst, TooCompatible, TooFarBack};
 use crate::report::{Report, TargetKind};
 
-/// The target for the verdict and the heading of a page: `1.36`, or `a rollback to 1.36`.
+/// The target as the verdict line and page headings write it: `1.36`, or `a rollback to 1.36`.
 pub fn target(report: &Report) -> Option<String> {
     let target = report.target.as_ref()?;
     let text = &target.text;
@@ -22,14 +22,14 @@ pub fn target(report: &Report) -> Option<String> {
     })
 }
 
-pub(super) fn must_go_first_title(first: &MustGoFirst) -> String {
+pub(super) fn downgrade_before_rollback_title(first: &MustGoFirst) -> String {
     let newer = &first.newer;
-    let (who, is_one) = count_affected(newer.component, &newer.groups, newer.judged);
+    let (who, is_one) = affected_count_text_and_is_one(newer.component, &newer.groups, newer.judged);
     let are = if is_one { "is" } else { "are" };
     format!("{who} {are} newer than {} and must go back first", newer.oldest)
 }
 
-pub(super) fn must_go_first_detail(first: &MustGoFirst) -> String {
+pub(super) fn downgrade_before_rollback_detail(first: &MustGoFirst) -> String {
     let component = first.newer.component;
     join_with_semicolons(first.newer.groups.iter().map(|group| {
         let who = subject_names(&group.subjects);
@@ -37,7 +37,7 @@ pub(super) fn must_go_first_detail(first: &MustGoFirst) -> String {
     }))
 }
 
-pub(super) fn must_go_first_remedy(first: &MustGoFirst) -> String {
+pub(super) fn downgrade_before_rollback_remedy(first: &MustGoFirst) -> String {
     let remedy = downgrade_remedy(first.newer.component, first.newer.oldest);
     if first.fargate.is_empty() {
         return remedy;
@@ -66,12 +66,12 @@ pub(super) fn downgrade_remedy(component: Component, target: Minor) -> String {
     }
 }
 
-pub(super) fn min_compatibility_title(found: &TooCompatible) -> String {
+pub(super) fn min_compatibility_finding_title(found: &TooCompatible) -> String {
     let TooCompatible { target, reported, .. } = found;
     format!("no rollback to {target}: kube-apiserver reports minCompatibility {reported}")
 }
 
-pub(super) fn min_compatibility_detail(found: &TooCompatible) -> String {
+pub(super) fn min_compatibility_finding_detail(found: &TooCompatible) -> String {
     let reported = found.reported;
     format!(
         "kube-apiserver ({}) may store data that no kube-apiserver below {reported} can read",
@@ -79,25 +79,25 @@ pub(super) fn min_compatibility_detail(found: &TooCompatible) -> String {
     )
 }
 
-pub(super) fn too_far_title(found: &TooFarBack) -> String {
+pub(super) fn rollback_too_far_finding_title(found: &TooFarBack) -> String {
     let TooFarBack { target, newest, .. } = found;
-    let minors = count(usize::from(target.distance(*newest)), "minor version");
+    let minors = count_with_noun(usize::from(target.distance(*newest)), "minor version");
     format!("{target} is {minors} below kube-apiserver {newest}")
 }
 
-pub(super) fn too_far_detail(found: &TooFarBack) -> String {
+pub(super) fn rollback_too_far_finding_detail(found: &TooFarBack) -> String {
     let TooFarBack { newest, nearest, .. } = found;
     format!("kube-apiserver {newest} may go back to {nearest} (limit 1)")
 }
 
-pub(super) fn too_far_remedy(found: &TooFarBack) -> String {
+pub(super) fn rollback_too_far_finding_remedy(found: &TooFarBack) -> String {
     format!(
         "Go back by one minor version: --rollback --target {}.",
         found.nearest
     )
 }
 
-pub(super) fn rollback_offer_title(offer: &WayBack) -> String {
+pub(super) fn platform_rollback_support_title(offer: &WayBack) -> String {
     let name = offer.name;
     match offer.offered {
         Offered::Yes if !crate::platforms::supports_downgrade(name) => {
@@ -114,7 +114,7 @@ pub(super) fn rollback_offer_title(offer: &WayBack) -> String {
     }
 }
 
-pub(super) fn rollback_offer_detail(offer: &WayBack) -> String {
+pub(super) fn platform_rollback_support_detail(offer: &WayBack) -> String {
     format!("{} ({})", offer.terms, offer.date)
 }
 
@@ -124,13 +124,13 @@ impl fmt::Display for WayBack {
         write!(
             f,
             "{}: {}",
-            rollback_offer_title(self),
-            rollback_offer_detail(self)
+            platform_rollback_support_title(self),
+            platform_rollback_support_detail(self)
         )
     }
 }
 
-pub(super) fn unreported_min_compatibility(apiservers: &[String]) -> String {
+pub(super) fn unreported_min_compatibility_reason(apiservers: &[String]) -> String {
     format!(
         "whether kube-apiserver may go back is unknown: no minCompatibility is reported by {}",
         names(apiservers, NAMES)

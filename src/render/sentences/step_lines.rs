@@ -1,18 +1,21 @@
 //! The lines of a plan step. Each pool has its own line, with its own version and deadline.
 
-use super::numbers::{count, join_with_and, names};
-use super::plan::{reason_brief, step_reason_text};
+use super::numbers::{count_with_noun, join_with_and, names};
+use super::plan::{brief_step_reason, step_reason_text};
 use super::pools::pool_with_node_count;
 use crate::advice::{PoolMove, StepAdvice};
 use crate::inventory::Workload;
 use crate::inventory::component::Component;
-use crate::lists::grouped;
+use crate::lists::group_by_key_in_first_seen_order;
 use crate::plan::steps::{Reason, Step, StepKind};
-use crate::render::advice::{pool_versions, replaced_nodes_note, step_versions, why_pool_moves};
-use crate::render::node_rows::no_pool_label;
+use crate::render::advice::{
+    pool_version_change_text, replaced_nodes_note, step_version_change_text, why_pool_is_upgraded,
+};
+use crate::render::node_rows::label_for_nodes_without_pool;
 use crate::report::Judgement;
 
-/// Beyond this many pools or DaemonSets, those with the same version and deadline share a line.
+/// Up to this many pools or DaemonSets each get their own line in the plan. With more, those with the same versions and
+/// the same reason share a line.
 const OWN_LINES: usize = 8;
 const NAMES: usize = 4;
 
@@ -21,7 +24,7 @@ const NAMES: usize = 4;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub(crate) struct StepLine {
-    /// The pools whose nodes the line upgrades. If there are several, `subject` has only their number.
+    /// The names of the pools that this line of the plan upgrades. If there are several, `subject` only counts them.
     pub pools: Vec<String>,
     pub subject: String,
     pub versions: String,
@@ -29,35 +32,36 @@ pub(crate) struct StepLine {
     pub why: String,
 }
 
-/// The lines of a step of this plan.
+/// The lines that show one step in the plan, such as one for each pool that it upgrades.
 pub(crate) fn step_lines(report: &Judgement, step: &Step) -> Vec<StepLine> {
     lines_of_steps(report, std::slice::from_ref(step), |_| true)
 }
 
-/// The lines of one step, or of several kube-proxy updates, with the pools that `keep` accepts.
+/// The lines that show one step in the plan, or several kube-proxy updates together. Only pools whose name `includes_pool`
+/// accepts are shown.
 pub(in crate::render) fn lines_of_steps(
     report: &Judgement,
     steps: &[Step],
-    keep: impl Fn(Option<&str>) -> bool,
+    includes_pool: impl Fn(Option<&str>) -> bool,
 ) -> Vec<StepLine> {
     let step = &steps[0];
     let advice = report.advice().step(step.number);
     let line = |subject: &str, why: String| StepLine {
         pools: Vec::new(),
         subject: subject.to_owned(),
-        versions: version_change(report, step),
+        versions: version_change_text(report, step),
         why,
     };
-    let why = || brief_reason_without_nodes(step).unwrap_or_default();
+    let why = || brief_reason_for_non_node_step(step).unwrap_or_default();
     let mut lines = match step.kind {
         StepKind::Kubelets => {
             let pools = advice.map_or(&[][..], StepAdvice::pools).iter();
-            lines_of_pools(
-                pools.filter(|pool| keep(pool.name())).collect(),
-                no_pool_label(&report.nodes),
+            plan_lines_for_pools(
+                pools.filter(|pool| includes_pool(pool.name())).collect(),
+                label_for_nodes_without_pool(&report.nodes),
             )
         }
-        StepKind::KubeProxy => lines_of_daemon_sets(report, steps),
+        StepKind::KubeProxy => plan_lines_for_kube_proxy_updates(report, steps),
         StepKind::Hop if step.to < step.from => {
             vec![line("kube-apiserver", "one after the other".to_owned())]
         }
@@ -84,8 +88,8 @@ pub(in crate::render) fn lines_of_steps(
     lines
 }
 
-fn version_change(report: &Judgement, step: &Step) -> String {
-    step_versions(
+fn version_change_text(report: &Judgement, step: &Step) -> String {
+    step_version_change_text(
         step,
         report
             .advice()
@@ -94,13 +98,14 @@ fn version_change(report: &Judgement, step: &Step) -> String {
     )
 }
 
-/// The short reason of a step that moves no node. `None` if the reason is only that the plan finishes all nodes,
-/// which does not explain such a step.
-fn brief_reason_without_nodes(step: &Step) -> Option<String> {
-    reason_brief(&step.reason).filter(|_| !matches!(step.reason, Reason::FinishNodes { .. }))
+/// The short reason for a step that upgrades no node, such as a kube-proxy update. `None` if the only reason is
+/// `--finish-nodes`, which does not explain such a step.
+fn brief_reason_for_non_node_step(step: &Step) -> Option<String> {
+    brief_step_reason(&step.reason).filter(|_| !matches!(step.reason, Reason::FinishNodes { .. }))
 }
 
-/// Why a step is needed, with the numbers, for each pool whose line does not say it all.
+/// The reasons for a step in full, with versions and limits: "needed before 1.36: kubelet 1.32 would be 4 behind (limit
+/// 3)". For a node upgrade, each reason follows the pools that it applies to.
 pub(in crate::render) fn step_reasons(report: &Judgement, step: &Step) -> Vec<String> {
     let has_numbers = |why: &Reason| matches!(why, Reason::BeforeHop { .. } | Reason::MendToday { .. });
     let pools = report
@@ -114,8 +119,8 @@ pub(in crate::render) fn step_reasons(report: &Judgement, step: &Step) -> Vec<St
             .collect();
     }
     let pools = pools.iter().filter(|pool| has_numbers(pool.reason()));
-    let no_pool_label = no_pool_label(&report.nodes);
-    let by_reason = grouped(pools.map(|pool| {
+    let no_pool_label = label_for_nodes_without_pool(&report.nodes);
+    let by_reason = group_by_key_in_first_seen_order(pools.map(|pool| {
         (
             step_reason_text(pool.reason()),
             pool.name().unwrap_or(no_pool_label),
@@ -127,7 +132,8 @@ pub(in crate::render) fn step_reasons(report: &Judgement, step: &Step) -> Vec<St
         .collect()
 }
 
-/// The remarks on a control plane upgrade: what it finishes, what moves with it, and its warnings.
+/// The remarks beside a control plane upgrade in the plan: whether it finishes a running upgrade, which nodes and
+/// kube-proxies are upgraded with it, and its warnings.
 fn control_plane_upgrade_remarks(report: &Judgement, step: &Step) -> Vec<String> {
     let finishes = (step.reason == Reason::FinishHop).then(|| {
         format!(
@@ -142,7 +148,7 @@ fn control_plane_upgrade_remarks(report: &Judgement, step: &Step) -> Vec<String>
     let nodes = match &step.nodes[..] {
         nodes if is_replaced || nodes.is_empty() => None,
         [node] => Some(format!("node {node}")),
-        nodes => Some(count(nodes.len(), "node")),
+        nodes => Some(count_with_noun(nodes.len(), "node")),
     };
     let kube_proxy = (!step.workloads.is_empty()).then(|| "kube-proxy".to_owned());
     let moved: Vec<String> = nodes.into_iter().chain(kube_proxy).collect();
@@ -157,7 +163,8 @@ fn control_plane_upgrade_remarks(report: &Judgement, step: &Step) -> Vec<String>
         .collect()
 }
 
-/// What must be known before a control plane upgrade, even where the plan is not shown.
+/// The warnings for a control plane upgrade: that it cannot be rolled back, and which nodes it also replaces. They are
+/// needed even where the plan is not shown.
 pub(in crate::render) fn control_plane_upgrade_warnings(report: &Judgement, step: &Step) -> Vec<String> {
     let Some(advice) = report.advice().step(step.number) else {
         return Vec::new();
@@ -169,56 +176,70 @@ pub(in crate::render) fn control_plane_upgrade_warnings(report: &Judgement, step
     is_final.into_iter().chain(nodes).collect()
 }
 
-fn lines_of_pools(mut pools: Vec<&PoolMove>, no_pool_label: &str) -> Vec<StepLine> {
+fn plan_lines_for_pools(mut pools: Vec<&PoolMove>, no_pool_label: &str) -> Vec<StepLine> {
     let shares_lines = pools.len() > OWN_LINES;
-    pools.sort_by_key(|pool| pool.urgency());
+    pools.sort_by_key(|pool| pool.urgency_sort_key());
     let keyed = pools.into_iter().map(|pool| {
         let own = (!shares_lines || pool.name().is_none()).then_some(pool.name());
-        ((pool_versions(pool), why_pool_moves(pool), own), pool)
+        (
+            (pool_version_change_text(pool), why_pool_is_upgraded(pool), own),
+            pool,
+        )
     });
-    let lines = grouped(keyed).into_iter().map(|((versions, why, _), pools)| {
-        let nodes: usize = pools.iter().map(|pool| pool.nodes()).sum();
-        let subject = match (pools.len(), pools[0].name()) {
-            (1, name) => format!(
-                "pool {}",
-                pool_with_node_count(name.unwrap_or(no_pool_label), nodes, pools[0].of())
-            ),
-            (many, _) => format!("{} ({})", count(many, "pool"), count(nodes, "node")),
-        };
-        StepLine {
-            pools: pools
-                .iter()
-                .filter_map(|pool| pool.name())
-                .map(str::to_owned)
-                .collect(),
-            subject,
-            versions,
-            why,
-        }
-    });
+    let lines = group_by_key_in_first_seen_order(keyed)
+        .into_iter()
+        .map(|((versions, why, _), pools)| {
+            let nodes: usize = pools.iter().map(|pool| pool.nodes()).sum();
+            let subject = match (pools.len(), pools[0].name()) {
+                (1, name) => format!(
+                    "pool {}",
+                    pool_with_node_count(name.unwrap_or(no_pool_label), nodes, pools[0].of())
+                ),
+                (many, _) => format!(
+                    "{} ({})",
+                    count_with_noun(many, "pool"),
+                    count_with_noun(nodes, "node")
+                ),
+            };
+            StepLine {
+                pools: pools
+                    .iter()
+                    .filter_map(|pool| pool.name())
+                    .map(str::to_owned)
+                    .collect(),
+                subject,
+                versions,
+                why,
+            }
+        });
     lines.collect()
 }
 
-fn lines_of_daemon_sets(report: &Judgement, steps: &[Step]) -> Vec<StepLine> {
+fn plan_lines_for_kube_proxy_updates(report: &Judgement, steps: &[Step]) -> Vec<StepLine> {
     let keyed = steps.iter().map(|step| {
         (
-            (version_change(report, step), brief_reason_without_nodes(step)),
+            (
+                version_change_text(report, step),
+                brief_reason_for_non_node_step(step),
+            ),
             step,
         )
     });
-    let lines = grouped(keyed).into_iter().map(|((versions, why), steps)| {
-        let subject = match (steps.len(), steps[0].workload()) {
-            (1, Some(workload)) => kube_proxy_workload_name(workload),
-            (1, None) => "kube-proxy".to_owned(),
-            (many, _) => count(many, "kube-proxy DaemonSet"),
-        };
-        StepLine {
-            pools: Vec::new(),
-            subject,
-            versions,
-            why: why.unwrap_or_default(),
-        }
-    });
+    let lines = group_by_key_in_first_seen_order(keyed)
+        .into_iter()
+        .map(|((versions, why), steps)| {
+            let subject = match (steps.len(), steps[0].workload()) {
+                (1, Some(workload)) => kube_proxy_workload_name(workload),
+                (1, None) => "kube-proxy".to_owned(),
+                (many, _) => count_with_noun(many, "kube-proxy DaemonSet"),
+            };
+            StepLine {
+                pools: Vec::new(),
+                subject,
+                versions,
+                why: why.unwrap_or_default(),
+            }
+        });
     lines.collect()
 }
 
@@ -231,9 +252,9 @@ fn kube_proxy_workload_name(workload: &Workload) -> String {
     }
 }
 
-/// Groups the steps that share their lines. A group is a single step, or more than [`OWN_LINES`] kube-proxy updates
-/// to one minor.
-pub(in crate::render) fn steps_sharing_lines(steps: &[Step]) -> impl Iterator<Item = &[Step]> {
+/// Splits the steps into the groups that the plan shows as one entry. A group is a single step, or more than [`OWN_LINES`]
+/// consecutive kube-proxy updates to the same minor version.
+pub(in crate::render) fn group_steps_for_display(steps: &[Step]) -> impl Iterator<Item = &[Step]> {
     let are_alike = |a: &Step, b: &Step| a.kind == StepKind::KubeProxy && (a.kind, a.to) == (b.kind, b.to);
     steps
         .chunk_by(are_alike)

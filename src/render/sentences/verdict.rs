@@ -2,7 +2,7 @@
 
 use super::cluster::cluster;
 use super::gap::gap_texts_for_report;
-use super::numbers::{count, names, of, with_thousands_separators};
+use super::numbers::{count_with_noun, names, of, with_thousands_separators};
 use super::rollback::target;
 use super::waivers::{lines_of_waivers_in_force, waivers_in_force};
 use crate::inventory::component::Component;
@@ -15,8 +15,9 @@ pub(crate) const SCOPE: &str =
 
 /// The verdict line of `-q` and `summary.text`. Programs read it, so its words must not change.
 ///
-/// Its fields are the verdict, the cluster, what must be upgraded first, what is out of policy today, what was not
-/// assessed, what is hypothetical, and last the objections. Without a target it is only about today.
+/// Its fields are the verdict, the cluster, what must be upgraded first, what is out of policy today, what was not assessed,
+/// what is hypothetical, and last the problems that the verdict does not cover, such as a NotReady node. Without a target it
+/// is only about today.
 pub fn verdict(report: &Judgement) -> String {
     let now = || Some(today(report));
     let (head, today) = match (target(report), report.in_policy) {
@@ -29,14 +30,16 @@ pub fn verdict(report: &Judgement) -> String {
         (None, Some(false)) => ("OUT OF POLICY today".to_owned(), now()),
         (None, None) => ("UNKNOWN today".to_owned(), now()),
     };
-    let keys = crate::lists::grouped(waivers_in_force(report).map(|it| (&it.waiver.key, ())));
+    let keys = crate::lists::group_by_key_in_first_seen_order(
+        waivers_in_force(report).map(|it| (&it.waiver.key, ())),
+    );
     let parts = [
         Some(format!("{head} by version skew")),
         Some(cluster(&report.source)),
-        managers_first_field(report),
-        nodes_first_field(report),
+        blocking_controllers_and_scheduler_text(report),
+        nodes_to_upgrade_first_text(report),
         today,
-        gap_counts(report).map(|missing| format!("not assessed: {missing}")),
+        missing_data_counts_text(report).map(|missing| format!("not assessed: {missing}")),
         labelled_list(
             "hypothetical",
             report
@@ -46,12 +49,12 @@ pub fn verdict(report: &Judgement) -> String {
         ),
         labelled_list("excluded", report.excluded.iter().map(|it| it.selector.clone())),
         labelled_list("accepted", keys.into_iter().map(|(key, _)| key.clone())),
-        super::objections::verdict_line_field(report),
+        super::objections::caveats_for_verdict_line(report),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
-fn managers_first_field(report: &Report) -> Option<String> {
+fn blocking_controllers_and_scheduler_text(report: &Report) -> Option<String> {
     let managers = report.managers_blocking_target();
     (!managers.is_empty()).then(|| {
         format!(
@@ -61,8 +64,9 @@ fn managers_first_field(report: &Report) -> Option<String> {
     })
 }
 
-/// The field of the verdict line that counts the nodes to upgrade before the control plane reaches the target.
-fn nodes_first_field(report: &Report) -> Option<String> {
+/// The part of the verdict line that counts the nodes to upgrade before the control plane reaches the target: "2 of 5
+/// nodes must be upgraded first".
+fn nodes_to_upgrade_first_text(report: &Report) -> Option<String> {
     let Summary {
         nodes: _,
         judged,
@@ -81,7 +85,7 @@ fn nodes_first_field(report: &Report) -> Option<String> {
         (nodes, proxies) if goes_back => format!(
             "{} must go back first, and kube-proxy of {}",
             of(nodes),
-            super::more(proxies, "node")
+            super::n_more_phrase(proxies, "node")
         ),
         // After the field about a component that must be upgraded first, "no node" would seem to contradict it.
         (0, 0) if !report.managers_blocking_target().is_empty() => return None,
@@ -91,13 +95,14 @@ fn nodes_first_field(report: &Report) -> Option<String> {
         (nodes, proxies) => format!(
             "{} must be upgraded first, and kube-proxy of {} updated",
             of(nodes),
-            super::more(proxies, "node")
+            super::n_more_phrase(proxies, "node")
         ),
     })
 }
 
-/// The number of gaps: "2 required, 1 optional".
-pub(crate) fn gap_counts(report: &Report) -> Option<String> {
+/// Counts the items of missing data, by whether the verdict requires them: "2 required, 1 optional". `None` if there is
+/// none.
+pub(crate) fn missing_data_counts_text(report: &Report) -> Option<String> {
     let required = report.not_assessed.iter().filter(|gap| gap.required).count();
     let weights = [
         (required, "required"),
@@ -111,9 +116,9 @@ pub(crate) fn gap_counts(report: &Report) -> Option<String> {
 }
 
 /// A list after its label, such as `hypothetical: pool/gpu=1.36, pool/web=1.36`. `None` for an empty list.
-fn labelled_list(what: &str, items: impl Iterator<Item = String>) -> Option<String> {
+fn labelled_list(label: &str, items: impl Iterator<Item = String>) -> Option<String> {
     let items: Vec<String> = items.collect();
-    (!items.is_empty()).then(|| format!("{what}: {}", items.join(", ")))
+    (!items.is_empty()).then(|| format!("{label}: {}", items.join(", ")))
 }
 
 /// Whether the cluster is in policy today, in words. The target does not matter.
@@ -121,7 +126,7 @@ pub fn today(report: &Report) -> String {
     match report.in_policy {
         Some(true) => "in policy".to_owned(),
         Some(false) => format!("{} out of policy", what_is_out_of_policy(report)),
-        None => partial_state_today(report).unwrap_or_else(|| "not assessed".to_owned()),
+        None => current_state_despite_missing_data(report).unwrap_or_else(|| "not assessed".to_owned()),
     }
 }
 
@@ -134,9 +139,9 @@ fn what_is_out_of_policy(report: &Report) -> String {
     nodes.into_iter().chain(components).collect::<Vec<_>>().join(", ")
 }
 
-/// Today's state when something required was not read: which kubelets are in policy anyway, and what was not seen.
-/// `None` if no kubelet was judged.
-pub(super) fn partial_state_today(report: &Report) -> Option<String> {
+/// What can be said about today although required data is missing: "kubelets in policy; kube-proxy not seen". `None` if
+/// the server version or all kubelet versions are unknown.
+pub(super) fn current_state_despite_missing_data(report: &Report) -> Option<String> {
     report.control_plane.newest?;
     let judged = || report.nodes.iter().filter(|row| row.is_judged());
     let read = judged().filter(|row| row.kubelet.minor.is_some()).count();
@@ -168,9 +173,9 @@ pub(crate) fn exit_code_explanation(report: &Judgement) -> String {
     let threshold = gate.fail_on.map_or("never", Severity::name);
     let switches = [
         (gate.allow_incomplete, " --allow-incomplete"),
-        (report.fails_on_risk(), " --fail-on-risk"),
+        (report.gate_fails_by_fail_on_risk_flag(), " --fail-on-risk"),
         (
-            report.failing_skip().is_some() && !report.asks_preflight,
+            report.path_if_gate_fails_on_skipped_minors().is_some() && !report.asks_preflight,
             " --fail-on-skip",
         ),
         (report.asks_preflight, " --preflight"),
@@ -179,7 +184,7 @@ pub(crate) fn exit_code_explanation(report: &Judgement) -> String {
     format!("exit code {} (--fail-on {threshold}{switches})", gate.exit_code)
 }
 
-pub(crate) fn gate_description(report: &Judgement) -> String {
+pub(crate) fn gate_result_and_exit_code_text(report: &Judgement) -> String {
     let outcome = if report.gate.passed { "passes" } else { "fails" };
     format!("gate {outcome}, {}", exit_code_explanation(report))
 }
@@ -206,11 +211,11 @@ fn nodes_in_brackets(nodes: &[String]) -> String {
     if nodes.is_empty() {
         String::new()
     } else {
-        format!(" ({}: {})", count(nodes.len(), "node"), names(nodes, 5))
+        format!(" ({}: {})", count_with_noun(nodes.len(), "node"), names(nodes, 5))
     }
 }
 
-/// The verdict, the assumptions and all gaps, one on each line and escaped.
+/// The verdict, followed by a line for each assumption, exclusion, waiver and item of missing data. All are escaped.
 pub fn summary(report: &Judgement) -> Vec<String> {
     let gaps = report
         .not_assessed

@@ -1,10 +1,10 @@
 //! Texts for waivers: what is accepted, until when and why; and for an invalid waiver, how to correct it.
 
-use super::numbers::{count_of_items_to_list, more, names};
+use super::numbers::{how_many_items_to_show, n_more_phrase, names};
 use crate::policy::rules;
-use crate::report::{Accepted, GateCause, Report, WaiverState};
+use crate::report::{Accepted, GateFailureCause, Report, WaiverState};
 use crate::risks::CHECKS;
-use crate::typed_words::nearest;
+use crate::typed_words::most_similar_word;
 
 const NAMES: usize = 5;
 /// How many expired waivers a report names. Standard error has them all.
@@ -15,7 +15,7 @@ pub(crate) fn lines_of_waivers_in_force(report: &Report) -> Vec<String> {
     waivers_in_force(report).map(waiver_line).collect()
 }
 
-/// The valid waivers.
+/// The waivers that are valid and accept something in this report.
 pub(in crate::render) fn waivers_in_force(report: &Report) -> impl Iterator<Item = &Accepted> {
     let accepted = report.accepted.iter();
     accepted.filter(|accepted| accepted.state == WaiverState::Accepted)
@@ -43,11 +43,11 @@ pub(crate) fn waiver_line(accepted: &Accepted) -> String {
 /// others.
 pub(in crate::render) fn expired_waiver_sentences<'a>(
     report: &Report,
-    causes: impl Iterator<Item = GateCause<'a>>,
+    causes: impl Iterator<Item = GateFailureCause<'a>>,
 ) -> Vec<String> {
     let all = report.expired_waivers_for(causes);
-    let (shown, rest) = all.split_at(count_of_items_to_list(all.len(), ENDED));
-    let rest = (!rest.is_empty()).then(|| format!("{} have ended", more(rest.len(), "waiver")));
+    let (shown, rest) = all.split_at(how_many_items_to_show(all.len(), ENDED));
+    let rest = (!rest.is_empty()).then(|| format!("{} have ended", n_more_phrase(rest.len(), "waiver")));
     shown.iter().copied().map(expiry_sentence).chain(rest).collect()
 }
 
@@ -58,7 +58,7 @@ fn expiry_sentence(accepted: &Accepted) -> String {
     format!(
         "the waiver of {}{} ended on {until}",
         waiver.key,
-        waiver_scope(accepted)
+        waiver_scope_phrase(accepted)
     )
 }
 
@@ -81,21 +81,21 @@ pub fn waiver_notes<'a>(reports: impl IntoIterator<Item = &'a Report>) -> Vec<St
     }
     let notes = by_waiver.into_iter();
     notes
-        .filter_map(|(accepted, nodes)| waiver_problem(accepted, &nodes))
+        .filter_map(|(accepted, nodes)| warning_about_waiver(accepted, &nodes))
         .collect()
 }
 
-/// What is wrong with one waiver, with its file and line. A waiver that matches nothing gets no advice, because
-/// another gate that reads the same file may need it.
-fn waiver_problem(accepted: &Accepted, without_finding: &[&String]) -> Option<String> {
+/// The warning for a waiver that has expired, is invalid or matches nothing, with its file and line. One that matches
+/// nothing gets no advice to remove it, because another run that reads the same file may need it.
+fn warning_about_waiver(accepted: &Accepted, nodes_without_finding: &[&String]) -> Option<String> {
     let waiver = &accepted.waiver;
     let key = &waiver.key;
     let until = waiver.until.as_deref().unwrap_or_default();
     let said = match accepted.state {
-        WaiverState::Accepted if without_finding.is_empty() => return None,
+        WaiverState::Accepted if nodes_without_finding.is_empty() => return None,
         WaiverState::Accepted => format!(
             "the waiver of {key} matches no finding on {} in this run",
-            names(without_finding, NAMES)
+            names(nodes_without_finding, NAMES)
         ),
         WaiverState::Expired => format!(
             "the waiver of {key} ended on {until}; fix the finding and remove the waiver, or write a later date: \
@@ -107,7 +107,7 @@ fn waiver_problem(accepted: &Accepted, without_finding: &[&String]) -> Option<St
         WaiverState::WrongDate => format!(
             "\"{until}\" is not a date, so the waiver of {key} does not apply; write until: YYYY-MM-DD"
         ),
-        WaiverState::UnknownKey => match nearest_key(key) {
+        WaiverState::UnknownKey => match most_similar_rule_or_risk_key(key) {
             Some(near) => format!("no rule has the key \"{key}\"; write key: {near}"),
             None => format!("no rule has the key \"{key}\"; 'kubectl skew explain' lists the keys"),
         },
@@ -120,25 +120,26 @@ fn waiver_problem(accepted: &Accepted, without_finding: &[&String]) -> Option<St
         ),
         WaiverState::Unmatched => format!(
             "the waiver of {key}{} matches no finding in this run",
-            waiver_scope(accepted)
+            waiver_scope_phrase(accepted)
         ),
     };
     Some(format!("{}, line {}: {said}", waiver.file, waiver.line))
 }
 
-/// The complete key that was probably meant.
-fn nearest_key(key: &str) -> Option<&'static str> {
+/// The key of the rule or risk that a mistyped `key` in a waiver probably means. `key` may lack the prefix
+/// `version-skew/`.
+fn most_similar_rule_or_risk_key(key: &str) -> Option<&'static str> {
     let keys = || {
         rules::ALL
             .iter()
             .map(|rule| rule.key())
             .chain(CHECKS.map(|check| check.key))
     };
-    nearest(key, keys()).or_else(|| nearest(&format!("version-skew/{key}"), keys()))
+    most_similar_word(key, keys()).or_else(|| most_similar_word(&format!("version-skew/{key}"), keys()))
 }
 
-/// The nodes, the pool or the budgets of a waiver.
-fn waiver_scope(accepted: &Accepted) -> String {
+/// The words that say which pool, nodes or PodDisruptionBudgets a waiver covers: " in pool gpu". Empty if it names none.
+fn waiver_scope_phrase(accepted: &Accepted) -> String {
     match (&accepted.waiver.pool, accepted.nodes.as_slice()) {
         (Some(pool), _) => format!(" in pool {pool}"),
         (None, []) if accepted.waiver.budgets.is_empty() => String::new(),

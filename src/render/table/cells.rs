@@ -5,9 +5,9 @@ use std::collections::{BTreeSet, HashMap};
 use unicode_width::UnicodeWidthStr;
 
 use crate::inventory::version::Minor;
-use crate::render::columns::{Column, Value};
-use crate::render::patch::Patch;
-use crate::render::shortened::shortened;
+use crate::render::columns::{CellValue, Column};
+use crate::render::patch::TargetPatch;
+use crate::render::shortened::shorten_in_middle;
 use crate::render::terminal_style::{Paint, TerminalStyle};
 use crate::render::{View, node_rows, sentences};
 use crate::report::{CellState, Judgement, NodeRow};
@@ -16,57 +16,58 @@ use crate::report::{CellState, Judgement, NodeRow};
 /// padded to the longest one. Names have at most 253 characters.
 pub(super) const LONGEST: usize = 300;
 
-/// The nodes of a row: one, or all that are equal in the visible columns.
-pub(super) type Row<'a> = Vec<&'a NodeRow>;
+/// The nodes that one table row stands for: a single node, or several that are equal in all visible columns.
+pub(super) type NodesOfRow<'a> = Vec<&'a NodeRow>;
 
 /// The plain text of a cell, and its colour.
 type Cell = (String, Option<Paint>);
 
-/// The settings that decide the text of each cell of the matrix.
+/// Formats the cells of the table of nodes. Its fields say how much is shortened to fit the terminal.
 #[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
-pub(super) struct Cells<'a> {
+pub(super) struct CellFormatter<'a> {
     pub(super) report: &'a Judgement,
     pub(super) theme: TerminalStyle,
     pub(super) view: View,
-    /// Whether programs may read the matrix, so that its words and columns are those of the first release.
+    /// Whether programs may read the table (in a pipe, or with `-o wide`), so that it keeps the words and columns of this
+    /// tool's first release.
     pub(super) is_stable: bool,
-    /// Whether the suffix of a vendor is left out, for the kubelet and for kube-proxy.
+    /// Whether versions are shown without their vendor suffix: the first value for the kubelet, the second for kube-proxy.
     pub(super) short_versions: [bool; 2],
-    /// Whether versions are minors, so that more rows are equal.
+    /// Whether only minor versions are shown (1.31 for 1.31.6), so that more rows are equal and can be merged.
     pub(super) minors_only: bool,
-    /// Whether the heading for today has no version.
+    /// Whether the column with today's skew is headed "now", without the control plane's version.
     pub(super) short_now: bool,
-    /// Whether KUBE-PROXY and GOOD UNTIL, which are wider than their values, are cut to one word.
+    /// Whether the headings KUBE-PROXY and GOOD UNTIL, which are wider than their values, are cut to PROXY and UNTIL.
     pub(super) short_headings: bool,
     /// The domain in which all node names end. It is left out of the names.
     pub(super) domain: &'a str,
-    /// The width to which the first column is shortened.
+    /// The width to which the node or pool name in the first column is shortened.
     pub(super) name_width: usize,
-    /// The width to which the pool beside a node is shortened.
+    /// The width to which the pool name in a node's row is shortened.
     pub(super) pool_width: usize,
-    /// The name of the nodes without a pool.
+    /// The pool name to show for nodes that have no pool.
     pub(super) no_pool_label: &'static str,
     pub(super) pool_sizes: HashMap<Option<&'a str>, usize>,
 }
 
-impl<'a> Cells<'a> {
+impl<'a> CellFormatter<'a> {
     pub(super) fn heading(&self, column: Column) -> String {
         match column {
             Column::Now if self.short_now => "now".to_owned(),
             Column::KubeProxy if self.short_headings => "PROXY".to_owned(),
             Column::GoodUntil if self.short_headings => "UNTIL".to_owned(),
-            Column::Now => self.theme.plain(&column.heading(self.report)),
+            Column::Now => self.theme.escape_for_terminal(&column.heading(self.report)),
             _ => column.heading(self.report).to_uppercase(),
         }
     }
 
-    pub(super) fn cell(&self, column: Column, row: &[&'a NodeRow]) -> Cell {
-        let first = row[0];
+    pub(super) fn text_and_color(&self, column: Column, nodes_of_row: &[&'a NodeRow]) -> Cell {
+        let first = nodes_of_row[0];
         let by_pool = self.view == View::Pools;
         let plain = |text: &str| (self.escape_and_shorten(text, LONGEST), None);
         match column {
             Column::Node => {
-                let others = match row.len() - 1 {
+                let others = match nodes_of_row.len() - 1 {
                     0 => String::new(),
                     others => format!(" +{}", sentences::with_thousands_separators(others)),
                 };
@@ -87,19 +88,20 @@ impl<'a> Cells<'a> {
             }
             Column::Pool if self.is_stable && first.pool.is_none() => ("-".to_owned(), Some(Paint::Faint)),
             Column::Nodes => {
-                let shown = sentences::with_thousands_separators(row.len());
+                let shown = sentences::with_thousands_separators(nodes_of_row.len());
                 match self.pool_sizes.get(&first.pool.as_deref()) {
-                    Some(&all) if all > row.len() => plain(&format!(
+                    Some(&all) if all > nodes_of_row.len() => plain(&format!(
                         "{shown} of {}",
                         sentences::with_thousands_separators(all)
                     )),
                     _ => plain(&shown),
                 }
             }
-            Column::Status => status_cell(row, by_pool),
+            Column::Status => readiness_cell(nodes_of_row, by_pool),
             Column::Kubelet
                 if (self.minors_only || self.short_versions[0])
-                    && !Patch::of(self.report).is_some_and(Patch::has_build) =>
+                    && !TargetPatch::if_control_plane_runs_its_minor(self.report)
+                        .is_some_and(TargetPatch::has_vendor_build_number) =>
             {
                 plain(&self.short_version(first.kubelet.version.as_deref(), first.kubelet.minor))
             }
@@ -112,31 +114,39 @@ impl<'a> Cells<'a> {
                     .collect();
                 plain(&Vec::from_iter(versions).join(","))
             }
-            Column::GoodUntil if first.is_out_today && first.is_judged() => {
-                (node_rows::good_until(first, self.report), Some(Paint::Bad))
+            Column::GoodUntil if first.is_out_today && first.is_judged() => (
+                node_rows::newest_supported_minor_text(first, self.report),
+                Some(Paint::Bad),
+            ),
+            Column::GoodUntil if self.is_stable => {
+                plain(&node_rows::newest_supported_minor_for_scripts(first))
             }
-            Column::GoodUntil if self.is_stable => plain(&node_rows::good_until_field(first)),
-            _ => match column.node_value(first, self.report, self.no_pool_label) {
-                Value::Read(text) if column == Column::Pool => {
+            _ => match column.cell_for_node(first, self.report, self.no_pool_label) {
+                CellValue::FromCluster(text) if column == Column::Pool => {
                     (self.escape_and_shorten(&text, self.pool_width), None)
                 }
-                Value::Read(text) => plain(&text),
-                Value::Words(text) => plain(&text),
-                Value::Below(text) => (text, Some(Paint::Limit)),
-                Value::Absent => ("-".to_owned(), Some(Paint::Faint)),
-                Value::State(state, distances) => self.state_cell(column, state, distances),
+                CellValue::FromCluster(text) => plain(&text),
+                CellValue::OwnText(text) => plain(&text),
+                CellValue::BelowTargetPatch(text) => (text, Some(Paint::Limit)),
+                CellValue::Absent => ("-".to_owned(), Some(Paint::Faint)),
+                CellValue::State(state, distances) => self.skew_state_cell(column, state, distances),
             },
         }
     }
 
     fn escape_and_shorten(&self, text: &str, width: usize) -> String {
-        shortened(self.theme.plain(text), width, self.theme.dots())
+        shorten_in_middle(self.theme.escape_for_terminal(text), width, self.theme.ellipsis())
     }
 
     /// A version in its short form: only the minor version, or the release without the vendor's suffix.
-    fn short_version(&self, raw: Option<&str>, minor: Option<Minor>) -> String {
-        match (raw, minor) {
-            (_, Some(minor)) if self.minors_only && Patch::of(self.report).is_none() => minor.to_string(),
+    fn short_version(&self, raw_version: Option<&str>, minor: Option<Minor>) -> String {
+        match (raw_version, minor) {
+            (_, Some(minor))
+                if self.minors_only
+                    && TargetPatch::if_control_plane_runs_its_minor(self.report).is_none() =>
+            {
+                minor.to_string()
+            }
             (Some(raw), Some(_)) => {
                 node_rows::version_without_vendor_suffix(sentences::version(raw)).to_owned()
             }
@@ -145,36 +155,42 @@ impl<'a> Cells<'a> {
         }
     }
 
-    pub(super) fn state_sign_or_word(&self, state: CellState) -> &'static str {
+    pub(super) fn skew_state_symbol_or_word(&self, state: CellState) -> &'static str {
         match state {
-            CellState::NotJudged if self.is_stable && !self.theme.has_signs() => node_rows::NOT_JUDGED,
-            state => self.theme.mark(state),
+            CellState::NotJudged if self.is_stable && !self.theme.supports_unicode_symbols() => {
+                node_rows::NOT_JUDGED
+            }
+            state => self.theme.skew_state_symbol_or_word(state),
         }
     }
 
-    fn state_cell(&self, column: Column, state: CellState, distances: Option<String>) -> Cell {
-        let mark = self.state_sign_or_word(state);
-        let text = distances.map_or_else(|| mark.to_owned(), |distances| [mark, " ", &distances].concat());
+    fn skew_state_cell(&self, column: Column, state: CellState, minors_behind: Option<String>) -> Cell {
+        let mark = self.skew_state_symbol_or_word(state);
+        let text =
+            minors_behind.map_or_else(|| mark.to_owned(), |distances| [mark, " ", &distances].concat());
         // Every node reaches its limit some day. Beyond the next minor of a preview, that is no cause for a warning.
         let is_far = self.report.target.is_none() && matches!(column, Column::Minor(1..));
         let paint = match state {
             CellState::AtLimit if is_far => Paint::Faint,
-            state => Paint::of_state(state),
+            state => Paint::of_skew_state(state),
         };
         (text, Some(paint))
     }
 }
 
 /// The status of a node. For a pool: how many of its nodes are cordoned and NotReady.
-fn status_cell(row: &[&NodeRow], by_pool: bool) -> Cell {
-    let own = node_rows::status(row[0]).to_owned();
-    if row.iter().all(|node| !node.is_judged()) {
+fn readiness_cell(nodes_of_row: &[&NodeRow], is_pool_view: bool) -> Cell {
+    let own = node_rows::node_status_text(nodes_of_row[0]).to_owned();
+    if nodes_of_row.iter().all(|node| !node.is_judged()) {
         return (own, Some(Paint::Faint));
     }
-    if !by_pool {
-        return (own, (!is_plainly_ready(row[0])).then_some(Paint::Limit));
+    if !is_pool_view {
+        return (
+            own,
+            (!is_checked_ready_and_uncordoned(nodes_of_row[0])).then_some(Paint::Limit),
+        );
     }
-    let count = |is: fn(&NodeRow) -> bool| row.iter().filter(|node| is(node)).count();
+    let count = |is: fn(&NodeRow) -> bool| nodes_of_row.iter().filter(|node| is(node)).count();
     let counts = [
         (count(|node| node.cordoned), "cordoned"),
         (count(|node| node.ready == Some(false)), "NotReady"),
@@ -190,12 +206,12 @@ fn status_cell(row: &[&NodeRow], by_pool: bool) -> Cell {
     (said.join(", "), Some(Paint::Limit))
 }
 
-pub(super) fn is_plainly_ready(node: &NodeRow) -> bool {
+pub(super) fn is_checked_ready_and_uncordoned(node: &NodeRow) -> bool {
     node.is_judged() && node.ready == Some(true) && !node.cordoned
 }
 
 /// Whether all versions have a suffix of the same vendor, such as `-eks-1a2b3c4` or `+rke2r1`.
-pub(super) fn share_a_vendor<'a>(versions: impl Iterator<Item = &'a str>) -> bool {
+pub(super) fn have_same_vendor_suffix<'a>(versions: impl Iterator<Item = &'a str>) -> bool {
     let mut vendors = versions.map(|raw| {
         let version = sentences::version(raw);
         let suffix =
@@ -230,7 +246,11 @@ mod tests {
             (["v1.32.9-gke.1", "v1.35.2+k3s1"], false),
             (["v1.37.0-rc.0", "v1.37.0-rc.1"], false),
         ] {
-            assert_eq!(share_a_vendor(versions.into_iter()), is_shared, "{versions:?}");
+            assert_eq!(
+                have_same_vendor_suffix(versions.into_iter()),
+                is_shared,
+                "{versions:?}"
+            );
         }
     }
 }

@@ -18,16 +18,21 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    /// Measures the rows; `gap` blanks follow each column.
-    pub(super) fn of(rows: impl Iterator<Item = Vec<String>>, columns: usize, gap: usize) -> Self {
+    /// Measures the rows; `column_spacing` blanks follow each column.
+    pub(super) fn measure_rows(
+        rows: impl Iterator<Item = Vec<String>>,
+        column_count: usize,
+        column_spacing: usize,
+    ) -> Self {
         let none = Indent::zero();
-        let config = CompactConfig::new().set_padding(Sides::new(none, Indent::spaced(gap), none, none));
+        let config =
+            CompactConfig::new().set_padding(Sides::new(none, Indent::spaced(column_spacing), none, none));
         let mut widths = CompactGridDimension::default();
-        widths.estimate(IterRecords::new(rows, columns, None), &config);
+        widths.estimate(IterRecords::new(rows, column_count, None), &config);
         Self {
             config,
             widths,
-            columns,
+            columns: column_count,
         }
     }
 
@@ -50,7 +55,7 @@ impl Layout {
         let mut line = String::with_capacity(self.width());
         for (column, (text, paint)) in row.enumerate() {
             let blanks = self.widths.get_width(column).saturating_sub(text.width());
-            line += &paint.map_or(Cow::Borrowed(&*text), |paint| theme.paint(&text, paint).into());
+            line += &paint.map_or(Cow::Borrowed(&*text), |paint| theme.colorize(&text, paint).into());
             line.extend(std::iter::repeat_n(' ', blanks));
         }
         line.truncate(line.trim_end().len());
@@ -66,7 +71,7 @@ mod tests {
     fn wide_and_combining_characters_are_aligned_by_columns() {
         let rows =
             [["節点", "1"], ["e\u{301}a", "2"], ["🚀", "3"]].map(|row| row.map(str::to_owned).to_vec());
-        let layout = Layout::of(rows.iter().cloned(), 2, 3);
+        let layout = Layout::measure_rows(rows.iter().cloned(), 2, 3);
         assert_eq!(layout.width(), 8);
         let theme = TerminalStyle::new(&crate::Style::default());
         assert_eq!(

@@ -7,59 +7,63 @@ use std::io;
 
 use unicode_width::UnicodeWidthStr as _;
 
-use super::cells::{Cells, LONGEST, Row, is_plainly_ready, share_a_vendor};
+use super::cells::{
+    CellFormatter, LONGEST, NodesOfRow, have_same_vendor_suffix, is_checked_ready_and_uncordoned,
+};
 use super::layout::Layout;
 use super::overview;
-use super::page::{HEIGHT, Page};
-use crate::lists::grouped;
+use super::page::{HEIGHT, TerminalWriter};
+use crate::lists::group_by_key_in_first_seen_order;
 use crate::render::columns::Column;
-use crate::render::node_rows::{self, Shown};
+use crate::render::node_rows::{self, ShownNodes};
 use crate::render::terminal_style::Paint;
 use crate::render::{Style, View, sentences};
 use crate::report::{CellState, Judgement, NodeRow, Report};
-use crate::typed_words::nearest;
+use crate::typed_words::most_similar_word;
 
-/// The blanks between two columns, as in kubectl. A terminal gets `NARROW_GAP`.
+/// The number of spaces between two columns, as in kubectl. A table that is fitted to a terminal uses `NARROW_GAP`.
 const GAP: usize = 3;
 const NARROW_GAP: usize = 2;
-/// Names are shortened to this width before a column is left out.
+/// The names in the table of nodes are shortened to this width before a column is left out.
 const NAME: usize = 20;
-/// In an overview, the name of a node that has a row to itself keeps up to this width before a column is left out.
+/// When only the nodes with a problem are shown, the name in a row with a single node keeps up to this width before a
+/// column is left out.
 const WHOLE_NAME: usize = 40;
-/// All names of nodes and pools are shortened to this width before KUBELET is left out.
+/// All names of nodes and pools are shortened to this width before the column KUBELET is left out.
 const SHORT_NAME: usize = 16;
-/// How many rows an overview may have, however low the terminal is.
+/// When only the nodes with a problem are shown, the table may have this many rows, however few lines the terminal has.
 const ROWS: usize = 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::render) enum Breadth {
-    Fitting,
-    Whole,
+pub(in crate::render) enum TableWidth {
+    FitTerminal,
+    AllColumns,
 }
 
-impl Breadth {
-    /// Whether programs may read the matrix.
-    pub(super) fn is_stable(self, style: &Style) -> bool {
-        style.width.is_none() || self == Self::Whole
+impl TableWidth {
+    /// Whether programs may read the table, so that its format must not change: in a pipe, or with `-o wide`.
+    pub(super) fn needs_stable_format_for_scripts(self, style: &Style) -> bool {
+        style.width.is_none() || self == Self::AllColumns
     }
 }
 
-struct Matrix<'a> {
-    cells: Cells<'a>,
+struct NodeTable<'a> {
+    cells: CellFormatter<'a>,
     columns: Vec<Column>,
     /// The columns that do not fit.
     hidden: Vec<Column>,
-    /// The rows below each heading.
-    groups: Vec<(Option<&'a str>, Vec<Row<'a>>)>,
-    /// In an overview, the lines that count the nodes without a row.
+    /// The table's rows in groups, each with its heading if `--group-by` is given.
+    groups: Vec<(Option<&'a str>, Vec<NodesOfRow<'a>>)>,
+    /// When only the nodes with a problem are shown: the lines below the table that count the other nodes. Otherwise
+    /// `None`.
     rest: Option<Vec<String>>,
 }
 
-pub(super) fn write(
-    page: &mut Page<'_>,
+pub(super) fn write_node_table(
+    page: &mut TerminalWriter<'_>,
     report: &Judgement,
-    shown: &Shown<'_>,
-    breadth: Breadth,
+    shown: &ShownNodes<'_>,
+    table_width: TableWidth,
 ) -> io::Result<()> {
     let style = page.style;
     if report.nodes.is_empty() {
@@ -69,36 +73,39 @@ pub(super) fn write(
     if shown.count == 0 {
         return page.write_line(0, 2, &no_match_message(report, style, shown));
     }
-    let width = style.width.filter(|_| breadth == Breadth::Fitting);
+    let width = style.width.filter(|_| table_width == TableWidth::FitTerminal);
     let fold = style.fold.unwrap_or(width.is_some());
     let matrix = |view| {
-        Matrix::new(page, report, shown, view, breadth).fit_to_width(fold || view == View::Pools, width)
+        NodeTable::new(page, report, shown, view, table_width)
+            .shrink_to_width(fold || view == View::Pools, width)
     };
     let height = style.height.unwrap_or(HEIGHT);
     let (mut chosen, mut layout) = matrix(style.view.unwrap_or(View::Nodes));
     if style.view.is_none() && width.is_some() && fold {
-        let is_long = |matrix: &Matrix<'_>| matrix.rows().count() > height / 2;
+        let is_long = |matrix: &NodeTable<'_>| matrix.rows().count() > height / 2;
         // A user who selects or sorts rows wants to see nodes, not pools.
-        let is_cramped = !style.selects_rows() && style.sort_by.is_none() && chosen.count_hidden_parts() > 0;
+        let is_cramped =
+            !style.has_node_filter() && style.sort_by.is_none() && chosen.count_hidden_or_cut_columns() > 0;
         if is_long(&chosen) || (is_cramped && shown.count > height) {
-            let problems = Matrix::new(page, report, shown, View::Nodes, breadth).reduce_to_problems(style);
+            let problems =
+                NodeTable::new(page, report, shown, View::Nodes, table_width).keep_only_problem_rows(style);
             let by_pool = problems.rows().next().is_none().then(|| matrix(View::Pools));
             let by_pool = by_pool.filter(|(other, _)| !is_long(other));
-            (chosen, layout) = by_pool.unwrap_or_else(|| problems.fit_to_width(true, width));
+            (chosen, layout) = by_pool.unwrap_or_else(|| problems.shrink_to_width(true, width));
         } else if is_cramped {
             let by_pool = matrix(View::Pools);
-            if by_pool.0.count_hidden_parts() < chosen.count_hidden_parts() {
+            if by_pool.0.count_hidden_or_cut_columns() < chosen.count_hidden_or_cut_columns() {
                 (chosen, layout) = by_pool;
             }
         }
     }
     chosen.write(page, &layout)?;
-    chosen.write_notes(page, shown)?;
+    chosen.write_notes_on_hidden_content(page, shown)?;
     chosen.write_legend(page)
 }
 
 /// The message for a selection without nodes, "No nodes match -l pool=web-a (0 of 201)", with the pool that may be meant.
-fn no_match_message(report: &Report, style: &Style, shown: &Shown<'_>) -> String {
+fn no_match_message(report: &Report, style: &Style, shown: &ShownNodes<'_>) -> String {
     let typed = style.selector.as_ref().map_or_default(ToString::to_string);
     let name = typed.rsplit(['/', '=']).next().unwrap_or_default();
     let pools = report
@@ -110,22 +117,25 @@ fn no_match_message(report: &Report, style: &Style, shown: &Shown<'_>) -> String
         .iter()
         .copied()
         .find(|pool| !name.is_empty() && pool.starts_with(name));
-    let meant = begun.or_else(|| nearest(name, pools.iter().copied()));
+    let meant = begun.or_else(|| most_similar_word(name, pools.iter().copied()));
     let hint = match meant.map(|pool| format!("pool/{pool}")) {
         Some(meant) if meant != typed && !typed.contains([',', '!']) => format!(". Did you mean -l {meant}?"),
         _ => String::new(),
     };
     let total = sentences::with_thousands_separators(shown.total);
-    format!("No nodes match {} (0 of {total}){hint}", style.row_flags())
+    format!(
+        "No nodes match {} (0 of {total}){hint}",
+        style.node_filter_cli_flags()
+    )
 }
 
-impl<'a> Matrix<'a> {
+impl<'a> NodeTable<'a> {
     fn new(
-        page: &Page<'_>,
+        page: &TerminalWriter<'_>,
         report: &'a Judgement,
-        shown: &'a Shown<'a>,
+        shown: &'a ShownNodes<'a>,
         view: View,
-        breadth: Breadth,
+        table_width: TableWidth,
     ) -> Self {
         let mut columns = match view {
             View::Nodes => Column::for_node_table(report),
@@ -138,7 +148,7 @@ impl<'a> Matrix<'a> {
                     .collect()
             }
         };
-        if breadth == Breadth::Whole && view == View::Nodes {
+        if table_width == TableWidth::AllColumns && view == View::Nodes {
             columns.extend([Column::Roles, Column::Os, Column::Zone]);
         }
         let mut pool_sizes = HashMap::new();
@@ -153,11 +163,11 @@ impl<'a> Matrix<'a> {
             )
         });
         let mut matrix = Self {
-            cells: Cells {
+            cells: CellFormatter {
                 report,
                 theme: page.theme,
                 view,
-                is_stable: breadth.is_stable(page.style),
+                is_stable: table_width.needs_stable_format_for_scripts(page.style),
                 short_versions: [false; 2],
                 minors_only: view == View::Pools,
                 short_now: false,
@@ -177,15 +187,15 @@ impl<'a> Matrix<'a> {
             matrix.columns.retain(|column| *column != Column::Patch);
         } else {
             matrix.drop_uninformative_columns();
-            matrix.drop_shared_suffixes(shown);
+            matrix.hide_shared_domain_and_vendor_suffixes(shown);
         }
         matrix
     }
 
-    /// Reduces the matrix to an overview: only the rows with a problem, as many as fit on a screen.
-    fn reduce_to_problems(mut self, style: &Style) -> Self {
+    /// Reduces the table to an overview: only the rows of nodes with a problem, as many as fit on a screen.
+    fn keep_only_problem_rows(mut self, style: &Style) -> Self {
         let report = self.cells.report;
-        let has_problem = overview::has_problem(report);
+        let has_problem = overview::node_problem_predicate(report);
         let (mut fine, mut cut) = (Vec::new(), Vec::new());
         // `--only problems` is the way to see all of them.
         if !style.only_problems {
@@ -201,14 +211,14 @@ impl<'a> Matrix<'a> {
             cut.extend(
                 self.groups
                     .iter_mut()
-                    .flat_map(|(_, rows)| overview::remove_surplus_rows(rows, share)),
+                    .flat_map(|(_, rows)| overview::cut_rows_and_return_removed_nodes(rows, share)),
             );
         }
         for (_, rows) in self.groups.iter_mut().filter(|_| style.sort_by.is_none()) {
             overview::gather_rows_by_pool(rows);
         }
         let rest = [
-            overview::hidden_problems_line(&cut),
+            overview::hidden_problem_nodes_line(&cut),
             overview::problem_free_nodes_line(report, &fine),
         ];
         self.rest = Some(rest.into_iter().flatten().collect());
@@ -221,27 +231,27 @@ impl<'a> Matrix<'a> {
         let all = |is: fn(&NodeRow) -> bool| nodes().all(|node| is(node));
         let is_by_node = self.cells.view == View::Nodes;
         self.columns.retain(|column| match column {
-            Column::Status => !all(is_plainly_ready),
+            Column::Status => !all(is_checked_ready_and_uncordoned),
             Column::Pair => !all(|row| row.pair_distance.unwrap_or(0) == 0),
             Column::Pool if is_by_node => !all(|row| row.pool.is_none()),
             _ => true,
         });
     }
 
-    fn drop_shared_suffixes(&mut self, shown: &'a Shown<'a>) {
+    fn hide_shared_domain_and_vendor_suffixes(&mut self, shown: &'a ShownNodes<'a>) {
         let checked = || shown.rows().filter(|row| row.is_judged());
         let proxies = checked().flat_map(|row| &row.kube_proxy);
         self.cells.short_versions = [
-            share_a_vendor(checked().filter_map(|row| row.kubelet.version.as_deref())),
-            share_a_vendor(proxies.filter_map(|proxy| proxy.version.as_deref())),
+            have_same_vendor_suffix(checked().filter_map(|row| row.kubelet.version.as_deref())),
+            have_same_vendor_suffix(proxies.filter_map(|proxy| proxy.version.as_deref())),
         ];
-        self.cells.domain = node_rows::common_domain(shown.rows().map(|row| row.name.as_str()));
+        self.cells.domain = node_rows::common_dns_suffix(shown.rows().map(|row| row.name.as_str()));
     }
 
-    /// Folds equal rows if `fold` is set, and shortens the matrix until it fits `width`.
-    fn fit_to_width(mut self, fold: bool, width: Option<usize>) -> (Self, Layout) {
+    /// Merges equal rows if `merge_equal_rows` is set, and shortens texts and hides columns until the table fits `width`.
+    fn shrink_to_width(mut self, merge_equal_rows: bool, width: Option<usize>) -> (Self, Layout) {
         loop {
-            if fold {
+            if merge_equal_rows {
                 self.fold_equal_rows();
             }
             let layout = self.layout();
@@ -252,7 +262,9 @@ impl<'a> Matrix<'a> {
                 return (self, layout);
             };
             let names = layout.column_start(1) - NARROW_GAP;
-            if excess <= names.saturating_sub(self.min_name_width()) || !self.drop_least_important_part() {
+            if excess <= names.saturating_sub(self.min_name_width())
+                || !self.try_shrink_least_important_column()
+            {
                 self.cells.name_width = names.saturating_sub(excess).max(1);
                 let layout = self.layout();
                 return (self, layout);
@@ -265,18 +277,20 @@ impl<'a> Matrix<'a> {
             return SHORT_NAME;
         }
         let alone = self.rows().filter(|row| self.rest.is_some() && row.len() == 1);
-        let widths = alone.map(|row| self.cells.cell(Column::Node, row).0.width());
+        let widths = alone.map(|row| self.cells.text_and_color(Column::Node, row).0.width());
         widths.max().unwrap_or(0).clamp(NAME, WHOLE_NAME)
     }
 
-    /// How much did not fit: the number of hidden columns, and one more if names are cut. PAIR does not count.
-    fn count_hidden_parts(&self) -> usize {
+    /// How much of the table did not fit the terminal: the number of hidden columns, plus one if names are cut. The column
+    /// PAIR (the skew between kubelet and kube-proxy) does not count.
+    fn count_hidden_or_cut_columns(&self) -> usize {
         let hidden = self.hidden.iter().filter(|column| **column != Column::Pair);
         hidden.count() + usize::from(self.cells.name_width < LONGEST)
     }
 
-    /// Shortens or hides the least important part of the matrix, and returns whether there was one.
-    fn drop_least_important_part(&mut self) -> bool {
+    /// Makes the table narrower by one step: shortens the least important text, or hides the least important column.
+    /// Returns `false` if nothing is left to shorten or hide.
+    fn try_shrink_least_important_column(&mut self) -> bool {
         if self.cells.short_versions != [true; 2] {
             self.cells.short_versions = [true; 2];
             return true;
@@ -353,51 +367,60 @@ impl<'a> Matrix<'a> {
             _ => true,
         };
         for (_, rows) in &mut self.groups {
-            let alike = grouped(std::mem::take(rows).into_iter().map(|row| {
+            let alike = group_by_key_in_first_seen_order(std::mem::take(rows).into_iter().map(|row| {
                 let columns = self.columns.iter().filter(is_compared);
-                let texts: Vec<String> = columns.map(|column| self.cells.cell(*column, &row).0).collect();
+                let texts: Vec<String> = columns
+                    .map(|column| self.cells.text_and_color(*column, &row).0)
+                    .collect();
                 ((&row[0].pool, texts), row)
             }));
             rows.extend(alike.into_iter().map(|(_, rows)| rows.concat()));
         }
     }
 
-    fn rows(&self) -> impl Iterator<Item = &Row<'a>> {
+    fn rows(&self) -> impl Iterator<Item = &NodesOfRow<'a>> {
         self.groups.iter().flat_map(|(_, rows)| rows)
     }
 
     fn layout(&self) -> Layout {
         let columns = || self.columns.iter().copied();
         let headings = columns().map(|column| self.cells.heading(column)).collect();
-        let rows = self
-            .rows()
-            .map(|row| columns().map(|column| self.cells.cell(column, row).0).collect());
+        let rows = self.rows().map(|row| {
+            columns()
+                .map(|column| self.cells.text_and_color(column, row).0)
+                .collect()
+        });
         let gap = if self.cells.is_stable { GAP } else { NARROW_GAP };
-        Layout::of(std::iter::once(headings).chain(rows), self.columns.len(), gap)
+        Layout::measure_rows(std::iter::once(headings).chain(rows), self.columns.len(), gap)
     }
 
-    fn write(&self, page: &mut Page<'_>, layout: &Layout) -> io::Result<()> {
+    fn write(&self, page: &mut TerminalWriter<'_>, layout: &Layout) -> io::Result<()> {
         let theme = page.theme;
         let columns = || self.columns.iter().copied();
         if !page.style.no_headers && self.rows().next().is_some() {
             let headings = columns().map(|column| (self.cells.heading(column), Some(Paint::Strong)));
-            page.write_escaped(&layout.aligned_line(theme, headings))?;
+            page.write_already_escaped(&layout.aligned_line(theme, headings))?;
         }
         for (heading, rows) in &self.groups {
             if let Some(heading) = heading.filter(|_| !rows.is_empty()) {
-                page.write_painted(0, heading, Paint::Strong)?;
+                page.write_colored_line(0, heading, Paint::Strong)?;
             }
             for row in rows {
-                page.write_escaped(
-                    &layout.aligned_line(theme, columns().map(|column| self.cells.cell(column, row))),
-                )?;
+                page.write_already_escaped(&layout.aligned_line(
+                    theme,
+                    columns().map(|column| self.cells.text_and_color(column, row)),
+                ))?;
             }
         }
         Ok(())
     }
 
     /// Writes the notes about the rows and columns that are not shown.
-    fn write_notes(&self, page: &mut Page<'_>, shown: &Shown<'_>) -> io::Result<()> {
+    fn write_notes_on_hidden_content(
+        &self,
+        page: &mut TerminalWriter<'_>,
+        shown: &ShownNodes<'_>,
+    ) -> io::Result<()> {
         for line in self.rest.iter().flatten() {
             page.write_line(0, 0, line)?;
         }
@@ -416,27 +439,27 @@ impl<'a> Matrix<'a> {
             ));
         }
         for note in notes {
-            page.write_painted(0, &note, Paint::Faint)?;
+            page.write_colored_line(0, &note, Paint::Faint)?;
         }
         Ok(())
     }
 
-    /// The legend for nodes whose kubelet is upgraded with the control plane. On a terminal, a single node is named
-    /// as in its row, which saves a line. In a pipe, only its row may have its name.
+    /// The legend for nodes whose kubelet is upgraded with the control plane. On a terminal, a single such node is named,
+    /// which saves a line. In a pipe the nodes are only counted, because a node's name may appear only in its own row.
     fn control_plane_kubelet_legend(&self) -> Option<String> {
         let nodes = self.rows().flatten().copied();
-        let moving: Row<'a> = nodes.filter(|node| node.bound && node.is_judged()).collect();
+        let moving: NodesOfRow<'a> = nodes.filter(|node| node.bound && node.is_judged()).collect();
         match moving[..] {
             [only] if !self.cells.is_stable && only.kube_proxy.iter().all(|it| it.workload.is_none()) => {
-                let (name, _) = self.cells.cell(Column::Node, &moving);
+                let (name, _) = self.cells.text_and_color(Column::Node, &moving);
                 Some(format!("{name} follows the control plane"))
             }
             _ => node_rows::control_plane_kubelet_legend(moving.into_iter()),
         }
     }
 
-    /// Writes the meaning of the signs and of the numbers.
-    fn write_legend(&self, page: &mut Page<'_>) -> io::Result<()> {
+    /// Writes the legend below the table, which explains the skew symbols (such as ✓) and numbers (such as `3/2`).
+    fn write_legend(&self, page: &mut TerminalWriter<'_>) -> io::Result<()> {
         if page.style.no_headers || self.rows().next().is_none() {
             return Ok(());
         }
@@ -445,11 +468,11 @@ impl<'a> Matrix<'a> {
         let signs = states.map(|state| {
             format!(
                 "{} {}",
-                self.cells.state_sign_or_word(state),
-                node_rows::meaning(state)
+                self.cells.skew_state_symbol_or_word(state),
+                node_rows::legend_text_of_state(state)
             )
         });
-        let distances = node_rows::distances_legend(firsts());
+        let distances = node_rows::minors_behind_legend(firsts());
         let is_by_node = self.cells.view == View::Nodes;
         let folded = self
             .rows()
@@ -459,18 +482,19 @@ impl<'a> Matrix<'a> {
             format!(
                 "+{}: {} (--no-fold)",
                 sentences::with_thousands_separators(others),
-                sentences::more(others, "node")
+                sentences::n_more_phrase(others, "node")
             )
         });
         let has_pair = !self.cells.is_stable && self.columns.contains(&Column::Pair);
         let pair = has_pair.then(|| "PAIR: kubelet to kube-proxy".to_owned());
-        let limit = sentences::stricter_limit(self.cells.report).map(|limit| page.theme.plain(&limit));
+        let limit = sentences::stricter_than_upstream_note(self.cells.report)
+            .map(|limit| page.theme.escape_for_terminal(&limit));
         let details = [folded, distances, pair].into_iter().flatten();
         let legend = signs
             .chain(limit)
             .chain(self.control_plane_kubelet_legend())
             .chain(details)
-            .map(|part| page.theme.paint(&part, Paint::Faint));
+            .map(|part| page.theme.colorize(&part, Paint::Faint));
         page.write_parts_wrapped(0, 0, &legend.collect::<Vec<_>>(), "  ")
     }
 }

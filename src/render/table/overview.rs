@@ -3,21 +3,25 @@
 
 use foldhash::HashSet;
 
-use super::cells::Row;
-use crate::lists::grouped;
-use crate::render::patch::Patch;
-use crate::render::sentences::{self, count, with_thousands_separators};
+use super::cells::NodesOfRow;
+use crate::lists::group_by_key_in_first_seen_order;
+use crate::render::patch::TargetPatch;
+use crate::render::sentences::{self, count_with_noun, with_thousands_separators};
 use crate::report::{CellState, Judgement, NodeRow, Severity};
 
-/// Returns a test for whether a node has a problem, or lacks the patch of the target. Every node is too old some day,
-/// so in a preview only the next minor counts.
-pub(super) fn has_problem(report: &Judgement) -> impl Fn(&NodeRow) -> bool {
+/// Returns a test for whether a node has a problem, or lacks the target's patch release. Every node is too old some day,
+/// so in a run without a target only the next minor version counts.
+pub(super) fn node_problem_predicate(report: &Judgement) -> impl Fn(&NodeRow) -> bool {
     let serious = report.findings.iter().filter(|it| it.severity > Severity::Info);
     let named: HashSet<&str> = serious.flat_map(|it| &it.nodes).map(String::as_str).collect();
-    let patch = Patch::of(report);
+    let patch = TargetPatch::if_control_plane_runs_its_minor(report);
     move |row| {
-        let is_left = row.is_problem && report.rest.as_ref().is_some_and(|rest| rest.is_left(&row.name));
-        if is_left || patch.is_some_and(|patch| patch.is_below(row)) {
+        let is_left = row.is_problem
+            && report
+                .rest
+                .as_ref()
+                .is_some_and(|rest| rest.has_work_left_on_node(&row.name));
+        if is_left || patch.is_some_and(|patch| patch.is_needed_by_node(row)) {
             return true;
         }
         let mut near = std::iter::once(&row.now).chain(row.hops.first());
@@ -30,15 +34,18 @@ pub(super) fn has_problem(report: &Judgement) -> impl Fn(&NodeRow) -> bool {
     }
 }
 
-/// Keeps `at_most` rows in their order, and returns the nodes of the others. The first row of each pool is kept
-/// before any other, and then the NotReady nodes.
-pub(super) fn remove_surplus_rows<'a>(rows: &mut Vec<Row<'a>>, at_most: usize) -> Vec<&'a NodeRow> {
+/// Cuts `rows` to about `max_rows`, keeps their order, and returns the nodes of the rows that were removed. The first row
+/// of each pool is kept by preference, and then rows of NotReady nodes.
+pub(super) fn cut_rows_and_return_removed_nodes<'a>(
+    rows: &mut Vec<NodesOfRow<'a>>,
+    max_rows: usize,
+) -> Vec<&'a NodeRow> {
     let mut pools = HashSet::default();
     let ranks = rows.iter().enumerate();
     let ranks = ranks.map(|(place, row)| (!pools.insert(&row[0].pool), row[0].ready != Some(false), place));
     let mut ranks: Vec<_> = ranks.collect();
     ranks.sort_unstable();
-    let surplus = ranks.split_off(sentences::count_of_items_to_list(rows.len(), at_most));
+    let surplus = ranks.split_off(sentences::how_many_items_to_show(rows.len(), max_rows));
     let nodes = surplus
         .into_iter()
         .flat_map(|(.., place)| std::mem::take(&mut rows[place]));
@@ -48,14 +55,17 @@ pub(super) fn remove_surplus_rows<'a>(rows: &mut Vec<Row<'a>>, at_most: usize) -
 }
 
 /// Moves the rows of each pool together, to the position of the pool's first row.
-pub(super) fn gather_rows_by_pool(rows: &mut Vec<Row<'_>>) {
+pub(super) fn gather_rows_by_pool(rows: &mut Vec<NodesOfRow<'_>>) {
     let keyed = rows.drain(..).map(|row| (row[0].pool.as_deref(), row));
-    *rows = grouped(keyed).into_iter().flat_map(|(_, rows)| rows).collect();
+    *rows = group_by_key_in_first_seen_order(keyed)
+        .into_iter()
+        .flat_map(|(_, rows)| rows)
+        .collect();
 }
 
 /// The line that counts the problem nodes without a row: "3,000 more nodes with a problem (2 NotReady): --only problems".
-pub(super) fn hidden_problems_line(nodes: &[&NodeRow]) -> Option<String> {
-    let more = sentences::more(nodes.len(), "node");
+pub(super) fn hidden_problem_nodes_line(nodes: &[&NodeRow]) -> Option<String> {
+    let more = sentences::n_more_phrase(nodes.len(), "node");
     let (what, flag) = if nodes.iter().all(|node| node.is_problem) {
         ("with a problem", "--only problems")
     } else {
@@ -72,10 +82,15 @@ pub(super) fn problem_free_nodes_line(report: &Judgement, nodes: &[&NodeRow]) ->
     let mut parts = Vec::new();
     if !fine.is_empty() {
         let pools: HashSet<_> = fine.iter().map(|row| &row.pool).collect();
-        let (nodes, pools) = (count(fine.len(), "node"), count(pools.len(), "pool"));
+        let (nodes, pools) = (
+            count_with_noun(fine.len(), "node"),
+            count_with_noun(pools.len(), "pool"),
+        );
         let does = if fine.len() == 1 { "does" } else { "do" };
         let state = match (&report.target, &report.columns[..]) {
-            _ if Patch::of(report).is_some() => format!("{does} not need the patch"),
+            _ if TargetPatch::if_control_plane_runs_its_minor(report).is_some() => {
+                format!("{does} not need the patch")
+            }
             (Some(_), [.., minor]) => format!("{} within policy for {minor}", are(&fine)),
             (None, [next, ..]) => format!("{does} not block {next}"),
             (_, []) => format!("{} within policy today", are(&fine)),
@@ -88,7 +103,7 @@ pub(super) fn problem_free_nodes_line(report: &Judgement, nodes: &[&NodeRow]) ->
     if !unchecked.is_empty() {
         parts.push(format!(
             "{} {} not checked",
-            count(unchecked.len(), "node"),
+            count_with_noun(unchecked.len(), "node"),
             are(&unchecked)
         ));
     }

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use textwrap::core::display_width;
 
 use super::layout::Layout;
-use crate::render::sections::{Fact, Item, Mark, PlanStep, Section};
+use crate::render::sections::{ItemMarker, LabelledDetail, PlanStep, Section, SectionItem};
 use crate::render::sentences::{self, StepLine};
 use crate::render::terminal_style::{Paint, TerminalStyle};
 use crate::render::{Style, markup};
@@ -13,25 +13,25 @@ use crate::report::Severity;
 
 /// The assumed height of a terminal whose height is unknown, and of a pipe.
 pub(super) const HEIGHT: usize = 24;
-/// The assumed columns for lists if the output is not a terminal.
+/// The line width that is assumed for aligning the plan if the output is not a terminal.
 const PIPE: usize = 200;
 /// The indentation of the content of a section.
 const MARGIN: usize = 2;
-/// The column in which the text after a label starts.
+/// The width of a label such as "fix" or "source", with its padding, in terminal columns.
 const LABEL: usize = 10;
-/// The least width in which wrapped text keeps its hanging indent.
+/// Wrapped text keeps its hanging indent only if at least this many terminal columns are left for it.
 const NARROWEST: usize = 24;
 const NAMES: usize = 8;
 
-pub(super) struct Page<'a> {
+pub(super) struct TerminalWriter<'a> {
     pub(super) style: &'a Style,
     pub(super) theme: TerminalStyle,
     out: &'a mut dyn Write,
-    /// How many lines of the terminal are filled.
+    /// How many lines of the terminal the output so far has filled.
     lines: usize,
 }
 
-impl<'a> Page<'a> {
+impl<'a> TerminalWriter<'a> {
     pub(super) fn new(style: &'a Style, out: &'a mut dyn Write) -> Self {
         Self {
             style,
@@ -42,7 +42,7 @@ impl<'a> Page<'a> {
     }
 
     /// Whether the first line has left the screen. On a terminal, the prompt takes a line too.
-    pub(super) fn has_scrolled(&self) -> bool {
+    pub(super) fn has_first_line_scrolled_off(&self) -> bool {
         match self.style.width {
             Some(_) => self.lines >= self.style.height.unwrap_or(HEIGHT),
             None => self.lines > HEIGHT,
@@ -50,7 +50,7 @@ impl<'a> Page<'a> {
     }
 
     /// Writes text that is escaped already.
-    pub(super) fn write_escaped(&mut self, text: &str) -> io::Result<()> {
+    pub(super) fn write_already_escaped(&mut self, text: &str) -> io::Result<()> {
         let rows = |line| {
             self.style
                 .width
@@ -61,36 +61,48 @@ impl<'a> Page<'a> {
     }
 
     pub(super) fn write_blank_line(&mut self) -> io::Result<()> {
-        self.write_escaped("")
+        self.write_already_escaped("")
     }
 
-    fn fits_terminal_width(&self, columns: usize) -> bool {
-        self.style.width.is_none_or(|width| columns <= width)
+    fn fits_terminal_width(&self, line_width: usize) -> bool {
+        self.style.width.is_none_or(|width| line_width <= width)
     }
 
-    /// Writes a line that breaks at the terminal's width.
-    pub(super) fn write_line(&mut self, margin: usize, hanging: usize, text: &str) -> io::Result<()> {
-        self.write_escaped(&self.theme.wrapped(&self.theme.plain(text), margin, hanging))
+    /// Escapes `text` and writes it, wrapped at the terminal's width. All lines are indented by `margin`, and those after
+    /// the first also by `hanging_indent`.
+    pub(super) fn write_line(&mut self, margin: usize, hanging_indent: usize, text: &str) -> io::Result<()> {
+        self.write_already_escaped(&self.theme.wrap_to_terminal_width(
+            &self.theme.escape_for_terminal(text),
+            margin,
+            hanging_indent,
+        ))
     }
 
     /// Writes a line in one colour.
-    pub(super) fn write_painted(&mut self, margin: usize, text: &str, paint: Paint) -> io::Result<()> {
-        let lines = self.theme.wrapped(&self.theme.plain(text), margin, 2);
-        self.write_escaped(&self.theme.paint(&lines, paint))
+    pub(super) fn write_colored_line(&mut self, margin: usize, text: &str, paint: Paint) -> io::Result<()> {
+        let lines = self
+            .theme
+            .wrap_to_terminal_width(&self.theme.escape_for_terminal(text), margin, 2);
+        self.write_already_escaped(&self.theme.colorize(&lines, paint))
     }
 
-    /// Writes escaped parts, as many on each line as fit. A part is broken only if it is longer than a line.
+    /// Writes `parts`, which are escaped already, joined by `separator`, with as many on each line as fit. A part is broken
+    /// only if it is longer than a line.
     pub(super) fn write_parts_wrapped(
         &mut self,
         margin: usize,
-        hanging: usize,
+        hanging_indent: usize,
         parts: &[String],
-        between: &str,
+        separator: &str,
     ) -> io::Result<()> {
-        let between = self.theme.plain(between);
+        let between = self.theme.escape_for_terminal(separator);
         let mut lines: Vec<String> = Vec::new();
         for part in parts {
-            let indent = if lines.len() > 1 { margin + hanging } else { margin };
+            let indent = if lines.len() > 1 {
+                margin + hanging_indent
+            } else {
+                margin
+            };
             match lines.last_mut() {
                 Some(line)
                     if self.fits_terminal_width(
@@ -104,24 +116,24 @@ impl<'a> Page<'a> {
         }
         for (index, line) in lines.iter().enumerate() {
             let (margin, hanging) = if index == 0 {
-                (margin, hanging)
+                (margin, hanging_indent)
             } else {
-                (margin + hanging, 0)
+                (margin + hanging_indent, 0)
             };
-            self.write_escaped(&self.theme.wrapped(line, margin, hanging))?;
+            self.write_already_escaped(&self.theme.wrap_to_terminal_width(line, margin, hanging))?;
         }
         Ok(())
     }
 
     /// Writes a heading, and the text that follows it on the same line.
-    pub(super) fn write_titled(
+    pub(super) fn write_heading_and_summary(
         &mut self,
         title: &str,
         parts: impl Iterator<Item = String>,
     ) -> io::Result<()> {
         let mut parts: Vec<String> = parts.collect();
         let hanging = title.len() + 2;
-        let title = self.theme.paint(title, Paint::Strong);
+        let title = self.theme.colorize(title, Paint::Strong);
         match parts.first_mut() {
             Some(first) => *first = format!("{title}  {first}"),
             None => parts.push(title),
@@ -132,14 +144,15 @@ impl<'a> Page<'a> {
     pub(super) fn write_section(&mut self, section: &Section<'_>) -> io::Result<()> {
         let theme = self.theme;
         let summary = section.summary.iter().map(|part| {
-            let text = theme.plain(&part.text);
+            let text = theme.escape_for_terminal(&part.text);
             match part.verdict {
                 Some(verdict) => {
-                    let mark = theme.paint(theme.verdict_mark(verdict), Paint::of_verdict(verdict));
+                    let mark =
+                        theme.colorize(theme.verdict_symbol_or_word(verdict), Paint::of_verdict(verdict));
                     // Without signs, the mark is the first word of the reason.
-                    let reason = theme.plain(&part.reason);
+                    let reason = theme.escape_for_terminal(&part.reason);
                     let reason = reason
-                        .strip_prefix(theme.verdict_mark(verdict))
+                        .strip_prefix(theme.verdict_symbol_or_word(verdict))
                         .unwrap_or(&reason);
                     format!("{text} {mark} {}", reason.trim_start())
                         .trim_end()
@@ -148,24 +161,24 @@ impl<'a> Page<'a> {
                 None => text,
             }
         });
-        self.write_titled(&section.title.to_uppercase(), summary)?;
-        self.write_facts(MARGIN, &section.facts)?;
+        self.write_heading_and_summary(&section.title.to_uppercase(), summary)?;
+        self.write_labelled_details(MARGIN, &section.facts)?;
         for item in &section.items {
             self.write_item(item)?;
         }
         self.write_steps(&section.steps)?;
         for note in &section.notes {
             match note.paint {
-                Some(paint) => self.write_painted(MARGIN, &note.text, paint)?,
-                None => self.write_sentences(MARGIN, &note.text)?,
+                Some(paint) => self.write_colored_line(MARGIN, &note.text, paint)?,
+                None => self.write_wrapped_at_sentence_ends(MARGIN, &note.text)?,
             }
         }
         Ok(())
     }
 
-    /// Writes text that breaks between its sentences, so that a hint stays in one piece.
-    pub(super) fn write_sentences(&mut self, margin: usize, text: &str) -> io::Result<()> {
-        let text = self.theme.plain(text);
+    /// Writes text, and wraps it between sentences where possible, so that a hint stays on one line.
+    pub(super) fn write_wrapped_at_sentence_ends(&mut self, margin: usize, text: &str) -> io::Result<()> {
+        let text = self.theme.escape_for_terminal(text);
         let parts: Vec<String> = text
             .split_inclusive(". ")
             .map(|part| part.trim_end().to_owned())
@@ -173,23 +186,23 @@ impl<'a> Page<'a> {
         self.write_parts_wrapped(margin, 0, &parts, " ")
     }
 
-    fn write_item(&mut self, item: &Item<'_>) -> io::Result<()> {
+    fn write_item(&mut self, item: &SectionItem<'_>) -> io::Result<()> {
         let theme = self.theme;
-        let mark = match (item.mark, theme.has_signs()) {
-            (Mark::Finding(Severity::Blocker), true) => "✗",
-            (Mark::Finding(Severity::Blocker), false) => "FAIL",
-            (Mark::Finding(Severity::Warning) | Mark::Risk, true) => "!",
-            (Mark::Finding(Severity::Warning) | Mark::Risk, false) => "WARN",
-            (Mark::Finding(Severity::Info), true) => "i",
-            (Mark::Finding(Severity::Info), false) => "INFO",
-            (Mark::Required, _) => "required:",
-            (Mark::Optional, _) => "optional:",
+        let mark = match (item.mark, theme.supports_unicode_symbols()) {
+            (ItemMarker::Finding(Severity::Blocker), true) => "✗",
+            (ItemMarker::Finding(Severity::Blocker), false) => "FAIL",
+            (ItemMarker::Finding(Severity::Warning) | ItemMarker::Risk, true) => "!",
+            (ItemMarker::Finding(Severity::Warning) | ItemMarker::Risk, false) => "WARN",
+            (ItemMarker::Finding(Severity::Info), true) => "i",
+            (ItemMarker::Finding(Severity::Info), false) => "INFO",
+            (ItemMarker::Required, _) => "required:",
+            (ItemMarker::Optional, _) => "optional:",
         };
         let hanging = (display_width(mark) + 1).min(5);
         let mut parts = vec![format!(
             "{} {}",
-            theme.paint(mark, item.mark.paint()),
-            theme.plain(&item.text)
+            theme.colorize(mark, item.mark.paint()),
+            theme.escape_for_terminal(&item.text)
         )];
         if let Some(key) = item.key {
             // Waivers and `explain` take a key without this prefix too.
@@ -201,10 +214,10 @@ impl<'a> Page<'a> {
             } else {
                 key
             };
-            parts.push(theme.paint(&theme.plain(key), Paint::Faint));
+            parts.push(theme.colorize(&theme.escape_for_terminal(key), Paint::Faint));
         }
         self.write_parts_wrapped(MARGIN, hanging, &parts, "  ")?;
-        self.write_facts(MARGIN + hanging, &item.facts)
+        self.write_labelled_details(MARGIN + hanging, &item.facts)
     }
 
     fn write_steps(&mut self, steps: &[PlanStep<'_>]) -> io::Result<()> {
@@ -217,17 +230,17 @@ impl<'a> Page<'a> {
         let margin = MARGIN + numbers + 2;
         let cells = |line: &StepLine| {
             [&line.subject, &line.versions, &line.why]
-                .map(|text| theme.plain(text))
+                .map(|text| theme.escape_for_terminal(text))
                 .to_vec()
         };
         // A very long subject would push the other lines off the screen, so it is not aligned with them.
         let is_aligned = |line: &&StepLine| display_width(&line.subject) <= theme.width.unwrap_or(PIPE) / 2;
         let lines = steps.iter().flat_map(|step| &step.lines);
-        let layout = Layout::of(lines.filter(is_aligned).map(cells), 3, 2);
+        let layout = Layout::measure_rows(lines.filter(is_aligned).map(cells), 3, 2);
         for step in steps {
             for (index, line) in step.lines.iter().enumerate() {
                 let number = if index == 0 {
-                    theme.plain(&format!("{}.", step.numbers))
+                    theme.escape_for_terminal(&format!("{}.", step.numbers))
                 } else {
                     String::new()
                 };
@@ -240,7 +253,7 @@ impl<'a> Page<'a> {
                     && self.fits_terminal_width(margin + layout.column_start(2) + NARROWEST);
                 let hanging = margin + if has_room { layout.column_start(2) } else { 2 };
                 let text = format!("{number:>width$} {}", text.trim_end(), width = margin - 1);
-                self.write_escaped(&theme.wrapped(&text, 0, hanging))?;
+                self.write_already_escaped(&theme.wrap_to_terminal_width(&text, 0, hanging))?;
                 if line.pools.len() > 1 {
                     let room = match (self.style.fold, theme.width) {
                         (Some(false), _) | (_, None) => usize::MAX,
@@ -253,12 +266,16 @@ impl<'a> Page<'a> {
                     )?;
                 }
             }
-            self.write_facts(margin, &step.facts)?;
+            self.write_labelled_details(margin, &step.facts)?;
         }
         Ok(())
     }
 
-    pub(super) fn write_facts(&mut self, margin: usize, facts: &[Fact<'_>]) -> io::Result<()> {
+    pub(super) fn write_labelled_details(
+        &mut self,
+        margin: usize,
+        facts: &[LabelledDetail<'_>],
+    ) -> io::Result<()> {
         let at_most = if self.style.fold == Some(false) {
             usize::MAX
         } else {
@@ -266,15 +283,19 @@ impl<'a> Page<'a> {
         };
         for fact in facts {
             match fact {
-                Fact::Text(label, text) | Fact::Subject(label, text) => {
+                LabelledDetail::Text(label, text) | LabelledDetail::Subject(label, text) => {
                     self.write_labelled(margin, label, text)?;
                 }
-                Fact::Instruction(label, text) => self.write_instruction(margin, label, text)?,
-                Fact::Names(label, names) => {
+                LabelledDetail::Instruction(label, text) => self.write_instruction(margin, label, text)?,
+                LabelledDetail::Names(label, names) => {
                     self.write_labelled(margin, label, &sentences::names(names, at_most))?;
                 }
-                Fact::Command(label, text) => self.write_verbatim(margin, label, text)?,
-                Fact::Link(label, text) => self.write_verbatim(margin, label, text)?,
+                LabelledDetail::Command(label, text) => {
+                    self.write_labelled_without_wrapping(margin, label, text)?;
+                }
+                LabelledDetail::Link(label, text) => {
+                    self.write_labelled_without_wrapping(margin, label, text)?;
+                }
             }
         }
         Ok(())
@@ -288,22 +309,26 @@ impl<'a> Page<'a> {
     fn write_instruction(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
         let mut line = format!("{label:LABEL$}");
         for span in markup::parse_spans(text) {
-            let text = self.theme.plain(&span.plain());
+            let text = self.theme.escape_for_terminal(&span.terminal_text());
             line += &if span.is_bold() {
-                self.theme.paint(&text, Paint::Strong)
+                self.theme.colorize(&text, Paint::Strong)
             } else {
                 text
             };
         }
-        self.write_escaped(&self.theme.wrapped(&line, margin, LABEL))
+        self.write_already_escaped(&self.theme.wrap_to_terminal_width(&line, margin, LABEL))
     }
 
     /// Writes a command or an address. Lines are not broken, so that they can be copied.
-    fn write_verbatim(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
+    fn write_labelled_without_wrapping(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
         let width = if label.is_empty() { 0 } else { LABEL };
         for (index, line) in text.lines().enumerate() {
             let label = if index == 0 { label } else { "" };
-            self.write_escaped(&format!("{:margin$}{label:width$}{}", "", self.theme.plain(line)))?;
+            self.write_already_escaped(&format!(
+                "{:margin$}{label:width$}{}",
+                "",
+                self.theme.escape_for_terminal(line)
+            ))?;
         }
         Ok(())
     }

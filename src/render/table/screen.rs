@@ -2,65 +2,65 @@
 
 use std::io::{self, Write};
 
-use super::matrix::{self, Breadth};
-use super::page::Page;
-use crate::lists::grouped;
-use crate::render::node_rows::Shown;
-use crate::render::sections::{self, Depth};
+use super::matrix::{self, TableWidth};
+use super::page::TerminalWriter;
+use crate::lists::group_by_key_in_first_seen_order;
+use crate::render::node_rows::ShownNodes;
+use crate::render::sections::{self, DetailLevel};
 use crate::render::terminal_style::Paint;
 use crate::render::{Style, sentences};
-use crate::report::{InstanceRow, Judgement, Mode, Preflight, Report};
+use crate::report::{InstanceRow, Judgement, Mode, PreflightAnswer, Report};
 
 pub(in crate::render) fn write(
     report: &Judgement,
-    breadth: Breadth,
+    table_width: TableWidth,
     style: &Style,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let mut page = Page::new(style, out);
+    let mut page = TerminalWriter::new(style, out);
     let paint = Paint::of_headline(report);
     if style.quiet {
         if report.source.mode == Mode::Example {
             let code = report.default_gate().exit_code;
-            page.write_escaped(&format!(
+            page.write_already_escaped(&format!(
                 "EXAMPLE: no cluster was contacted. A real run would exit {code}."
             ))?;
         }
-        return page.write_painted(0, &sentences::verdict_line(report), paint);
+        return page.write_colored_line(0, &sentences::verdict_line(report), paint);
     }
-    if report.preflight() == Some(Preflight::Go) && !style.details {
-        page.write_painted(0, &sentences::verdict_line(report), paint)?;
-        let below = sentences::preflight::lines_below_go(report);
+    if report.preflight_answer() == Some(PreflightAnswer::Go) && !style.details {
+        page.write_colored_line(0, &sentences::verdict_line(report), paint)?;
+        let below = sentences::preflight::notes_for_passed_preflight(report);
         return below.iter().try_for_each(|line| page.write_line(2, 2, line));
     }
     let depth = if style.details {
-        Depth::Details
+        DetailLevel::Details
     } else {
-        Depth::Screen
+        DetailLevel::Screen
     };
-    let shown = if breadth.is_stable(style) {
-        Shown::for_programs(report, style)
+    let shown = if table_width.needs_stable_format_for_scripts(style) {
+        ShownNodes::for_machine_readable_output(report, style)
     } else {
-        Shown::new(report, style)
+        ShownNodes::selected_by_style(report, style)
     };
-    let (headline, below) = sentences::first_lines(report);
-    page.write_painted(0, &headline, paint)?;
+    let (headline, below) = sentences::headline_and_overflow_lines(report);
+    page.write_colored_line(0, &headline, paint)?;
     for line in below {
         page.write_line(2, 2, &line)?;
     }
-    for warning in sentences::impossible_assumptions(report) {
-        page.write_painted(0, &warning, Paint::Newer)?;
+    for warning in sentences::warnings_for_too_new_assumptions(report) {
+        page.write_colored_line(0, &warning, Paint::Newer)?;
     }
-    write_joined_by_dots(&mut page, &sentences::cluster_summary_parts(report))?;
+    write_joined_by_middle_dots(&mut page, &sentences::cluster_summary_line_parts(report))?;
     if style.details {
-        page.write_facts(2, &sections::source_facts(report))?;
+        page.write_labelled_details(2, &sections::report_origin_details(report))?;
         let assumed = report.assumed.iter().map(sentences::assumed);
         for line in assumed.chain(report.excluded.iter().map(sentences::excluded_nodes_text)) {
             page.write_line(2, 2, &line)?;
         }
     }
     write_control_plane(&mut page, report)?;
-    matrix::write(&mut page, report, &shown, breadth)?;
+    matrix::write_node_table(&mut page, report, &shown, table_width)?;
     let mut sections = sections::all_sections(report, &shown, depth);
     // In a pipe, findings that repeat the first line stay, because they show the keys.
     sections.retain(|section| !section.is_repetition || style.width.is_none());
@@ -73,19 +73,24 @@ pub(in crate::render) fn write(
         page.write_section(section)?;
         before = Some(section);
     }
-    let advice = sentences::dump_advice(report);
+    let advice = sentences::advice_parts_for_lists_missing_from_dump(report);
     if !advice.is_empty() || !sections.last().is_some_and(sections::Section::is_one_line) {
         page.write_blank_line()?;
     }
     for advice in advice {
         // The command is not broken, so that it can be copied.
-        page.write_parts_wrapped(0, 0, &advice.map(|part| page.theme.plain(&part)), " ")?;
+        page.write_parts_wrapped(
+            0,
+            0,
+            &advice.map(|part| page.theme.escape_for_terminal(&part)),
+            " ",
+        )?;
     }
-    if let Some(drains) = sentences::drains_outside_plan(report) {
+    if let Some(drains) = sentences::note_on_limits_of_drain_check(report) {
         page.write_line(0, 0, drains)?;
     }
-    if let Some(gate) = sentences::gate_outcome(report) {
-        page.write_painted(
+    if let Some(gate) = sentences::what_decided_gate_text(report) {
+        page.write_colored_line(
             0,
             &gate,
             if report.gate.passed {
@@ -95,26 +100,29 @@ pub(in crate::render) fn write(
             },
         )?;
     }
-    let mut last = sentences::next_command_hints(report, depth.is_brief());
+    let mut last = sentences::next_command_hints(report, depth.is_briefest());
     last.push(sentences::what_is_not_checked(report.lacks_drain_check));
-    write_joined_by_dots(&mut page, &last)?;
-    let what_to_do = sentences::preflight::advice_after_stop(report);
+    write_joined_by_middle_dots(&mut page, &last)?;
+    let what_to_do = sentences::preflight::advice_for_failed_preflight(report);
     if !what_to_do.is_empty() {
         page.write_blank_line()?;
     }
-    if page.has_scrolled() {
-        page.write_painted(0, &headline, paint)?;
+    if page.has_first_line_scrolled_off() {
+        page.write_colored_line(0, &headline, paint)?;
     }
     what_to_do.iter().try_for_each(|line| page.write_line(0, 2, line))
 }
 
-fn write_joined_by_dots(page: &mut Page<'_>, parts: &[String]) -> io::Result<()> {
-    let parts: Vec<String> = parts.iter().map(|part| page.theme.plain(part)).collect();
+fn write_joined_by_middle_dots(page: &mut TerminalWriter<'_>, parts: &[String]) -> io::Result<()> {
+    let parts: Vec<String> = parts
+        .iter()
+        .map(|part| page.theme.escape_for_terminal(part))
+        .collect();
     page.write_parts_wrapped(0, 0, &parts, " · ")
 }
 
 /// Writes a line for each version in the control plane, unless all of it runs one minor. `--details` lists each instance.
-fn write_control_plane(page: &mut Page<'_>, report: &Report) -> io::Result<()> {
+fn write_control_plane(page: &mut TerminalWriter<'_>, report: &Report) -> io::Result<()> {
     const HEAD: &str = "CONTROL PLANE";
     let instances = &report.control_plane.instances;
     let checked = instances.iter().filter(|row| row.judged || row.version.is_none());
@@ -125,13 +133,13 @@ fn write_control_plane(page: &mut Page<'_>, report: &Report) -> io::Result<()> {
         return Ok(());
     }
     page.write_blank_line()?;
-    page.write_titled(HEAD, std::iter::empty())?;
+    page.write_heading_and_summary(HEAD, std::iter::empty())?;
     if page.style.details {
         for row in instances {
             let on = host_of(row).map_or_default(|node| format!(" on {node}"));
             let (version, from) = (
-                sentences::instance_version(row),
-                sentences::instance_source(row.from),
+                sentences::instance_version_text(row),
+                sentences::version_source_label(row.from),
             );
             page.write_line(
                 2,
@@ -141,10 +149,10 @@ fn write_control_plane(page: &mut Page<'_>, report: &Report) -> io::Result<()> {
         }
         return Ok(());
     }
-    let by_version = grouped(
+    let by_version = group_by_key_in_first_seen_order(
         instances
             .iter()
-            .map(|row| (sentences::instance_version(row), row)),
+            .map(|row| (sentences::instance_version_text(row), row)),
     );
     for (version, rows) in by_version {
         page.write_line(2, 2, &format!("{version}: {}", components_with_hosts(&rows)))?;
@@ -152,7 +160,8 @@ fn write_control_plane(page: &mut Page<'_>, report: &Report) -> io::Result<()> {
     Ok(())
 }
 
-/// Whether the instance is a k0s controller. Most have no node, so the matrix does not show them.
+/// Whether the control plane instance is a k0s controller. Most have no Node object, so the table of nodes does not show
+/// them.
 fn is_k0s_controller(row: &InstanceRow) -> bool {
     row.from == "controlNode"
 }
@@ -166,7 +175,7 @@ fn host_of(row: &InstanceRow) -> Option<&str> {
 /// The components of these instances, and their hosts: `kube-apiserver ×2, kube-scheduler on cp-1, cp-2`.
 fn components_with_hosts(rows: &[&InstanceRow]) -> String {
     const NODES: usize = 5;
-    let by_component = grouped(rows.iter().map(|row| (row.component, ())));
+    let by_component = group_by_key_in_first_seen_order(rows.iter().map(|row| (row.component, ())));
     let said = by_component
         .into_iter()
         .map(|(component, rows)| match rows.len() {

@@ -1,18 +1,18 @@
 //! The columns for pools, versions and nodes: headings, widths and cells.
 
-use super::columns::{ColumnSizing, Text};
-use super::{View, bars};
+use super::columns::{ColoredText, ColumnSizing};
+use super::{DrawContext, bars};
 use crate::render::node_rows;
-use crate::render::patch::Patch;
+use crate::render::patch::TargetPatch;
 use crate::render::sentences;
-use crate::render::shortened::shortened;
+use crate::render::shortened::shorten_in_middle;
 use crate::render::terminal_style::Paint;
 use crate::report::{CellState, NodeRow};
-use crate::triage::rows::{Column, Rows, worst_states_now_and_per_hop};
-use crate::triage::tables::{Pair, Pool, without_vendor_suffixes};
+use crate::triage::rows::{Column, ListRows, worst_skew_states_now_and_per_minor};
+use crate::triage::tables::{PoolSummary, VersionGroup, without_vendor_suffixes};
 
 /// The heading of a column.
-pub(super) fn column_heading(column: Column, view: &View<'_>) -> String {
+pub(super) fn column_heading(column: Column, view: &DrawContext<'_>) -> String {
     let report = &view.tables.report;
     match column {
         Column::Node => "NODE".to_owned(),
@@ -26,7 +26,10 @@ pub(super) fn column_heading(column: Column, view: &View<'_>) -> String {
         Column::Pair => "PAIR".to_owned(),
         Column::Now => "now".to_owned(),
         Column::Hop(place) => report.columns.get(place).map_or_default(ToString::to_string),
-        Column::Patch => view.tables.target_patch().map_or_default(Patch::release),
+        Column::Patch => view
+            .tables
+            .target_patch_version()
+            .map_or_default(TargetPatch::version_text),
         Column::GoodUntil => "GOOD UNTIL".to_owned(),
         Column::ToUpgrade => "TO UPGRADE".to_owned(),
         Column::Cordoned => "CORDONED".to_owned(),
@@ -36,30 +39,30 @@ pub(super) fn column_heading(column: Column, view: &View<'_>) -> String {
     }
 }
 
-/// The width of a column, and its priority.
+/// How wide a table column should be, and how early it is left out in a narrow terminal.
 pub(super) fn column_width_and_priority(
     column: Column,
-    view: &View<'_>,
+    view: &DrawContext<'_>,
     all_columns: &[Column],
 ) -> ColumnSizing {
     let widths = &view.tables.widths;
     // The cells of nodes also have numbers.
     let of_nodes = all_columns.contains(&Column::Pair);
-    let mark = match (view.theme.is_utf8(), of_nodes) {
+    let mark = match (view.theme.can_show_utf8(), of_nodes) {
         (true, false) => 1,
         (true, true) => 6,
         (false, false) => 7,
         (false, true) => 11,
     };
-    let widest = |text: &dyn Fn(&Pool) -> String| {
+    let widest = |text: &dyn Fn(&PoolSummary) -> String| {
         let widths = view.tables.pools.iter().map(|pool| text(pool).chars().count());
         widths.max().unwrap_or(0)
     };
     let whole = ColumnSizing::unshrinkable;
     let fit = match column {
-        Column::Node => whole(widths.node).shrinking_to(16),
-        Column::Pool if of_nodes => whole(widths.pool).shrinking_to(10).with_priority(96),
-        Column::Pool => whole(widths.pool).shrinking_to(12),
+        Column::Node => whole(widths.node).shrinkable_to(16),
+        Column::Pool if of_nodes => whole(widths.pool).shrinkable_to(10).with_priority(96),
+        Column::Pool => whole(widths.pool).shrinkable_to(12),
         Column::Nodes => {
             let digits = widest(&|pool| sentences::with_thousands_separators(pool.row.nodes));
             if view.state.only_problems || !view.state.filter.is_empty() {
@@ -69,9 +72,10 @@ pub(super) fn column_width_and_priority(
             }
         }
         Column::Kubelets => {
-            let within = |width| widest(&|pool| bars::kubelet_counts_within(pool, width, true));
+            let within =
+                |width| widest(&|pool| bars::kubelet_version_counts_fitting_width(pool, width, true));
             whole(within(usize::MAX))
-                .shrinking_to(within(0))
+                .shrinkable_to(within(0))
                 .with_priority(91)
         }
         Column::KubeProxies => {
@@ -80,26 +84,31 @@ pub(super) fn column_width_and_priority(
                 .pools
                 .iter()
                 .any(|pool| pool.why.involves_kube_proxy());
-            let width = widest(&|pool| view.theme.printable(&bars::minors_text(&pool.row.kube_proxies)));
+            let width = widest(&|pool| {
+                view.theme
+                    .mask_and_escape(&bars::minor_list_or_range_text(&pool.row.kube_proxies))
+            });
             whole(width).with_priority(if is_reason { 60 } else { 47 })
         }
-        Column::Why => whole(widest(&|pool| pool.why.text())).with_priority(96),
-        Column::Status => whole(widths.status).shrinking_to(8).with_priority(94),
+        Column::Why => whole(widest(&|pool| pool.why.comma_separated_text())).with_priority(96),
+        Column::Status => whole(widths.status).shrinkable_to(8).with_priority(94),
         Column::Kubelet | Column::KubeProxy if !of_nodes => {
             let pairs = match view.rows {
-                Rows::Pairs(_, pairs) => pairs.as_slice(),
+                ListRows::VersionGroups(_, pairs) => pairs.as_slice(),
                 _ => &[],
             };
-            let texts = pairs.iter().map(|Pair { versions, .. }| match column {
+            let texts = pairs.iter().map(|VersionGroup { versions, .. }| match column {
                 Column::Kubelet => versions.kubelet.len(),
                 _ => versions.kube_proxy.len(),
             });
-            whole(texts.max().unwrap_or(0)).shrinking_to(10).with_priority(97)
+            whole(texts.max().unwrap_or(0))
+                .shrinkable_to(10)
+                .with_priority(97)
         }
-        Column::Kubelet => whole(widths.kubelet).shrinking_to(10).with_priority(97),
-        Column::KubeProxy => whole(widths.kube_proxy).shrinking_to(10).with_priority(95),
+        Column::Kubelet => whole(widths.kubelet).shrinkable_to(10).with_priority(97),
+        Column::KubeProxy => whole(widths.kube_proxy).shrinkable_to(10).with_priority(95),
         Column::Patch if of_nodes => whole("below".len()),
-        Column::Patch => whole(widest(&|pool| patch_status_cell(view, &pool.nodes).0)),
+        Column::Patch => whole(widest(&|pool| target_patch_status_cell(view, &pool.nodes).0)),
         Column::Pair => whole(4).with_priority(20),
         Column::Now => whole(mark).with_priority(80),
         Column::Hop(place) => {
@@ -115,19 +124,21 @@ pub(super) fn column_width_and_priority(
         // A cordoned node indicates an upgrade that runs or has stalled.
         Column::Cordoned => whole(8).with_priority(93),
         Column::NotReady => whole(8).with_priority(45),
-        Column::Steps => whole(widest(&|pool| sentences::numbers(&pool.row.steps))).with_priority(35),
-        Column::Zone => whole(widths.zone).shrinking_to(6).with_priority(10),
+        Column::Steps => {
+            whole(widest(&|pool| sentences::numbers_as_ranges(&pool.row.steps))).with_priority(35)
+        }
+        Column::Zone => whole(widths.zone).shrinkable_to(6).with_priority(10),
     };
     let title = unicode_width::UnicodeWidthStr::width(column_heading(column, view).as_str());
     ColumnSizing {
         width: fit.width.max(title),
-        least: fit.least.max(title),
+        min_width: fit.min_width.max(title),
         ..fit
     }
 }
 
 /// Whether all nodes of a row are selected.
-pub(super) fn is_selected(view: &View<'_>, rows: &Rows, row: usize) -> bool {
+pub(super) fn are_all_nodes_of_row_selected(view: &DrawContext<'_>, rows: &ListRows, row: usize) -> bool {
     if view.state.selected.is_empty() {
         return false;
     }
@@ -139,82 +150,100 @@ pub(super) fn is_selected(view: &View<'_>, rows: &Rows, row: usize) -> bool {
             .all(|index| view.state.selected.contains(&all[*index].name))
 }
 
-/// The cell of a row in a column of this width.
+/// The text and colour of one table cell, for a column that is `width` wide.
 pub(super) fn table_cell_text(
-    view: &View<'_>,
-    rows: &Rows,
+    view: &DrawContext<'_>,
+    rows: &ListRows,
     row: usize,
     column: Column,
     width: usize,
-) -> Text {
+) -> ColoredText {
     match rows {
-        _ if column == Column::Patch => patch_status_cell(view, rows.node_indexes_of_row(view.tables, row)),
-        Rows::Pools(list) => {
+        _ if column == Column::Patch => {
+            target_patch_status_cell(view, rows.node_indexes_of_row(view.tables, row))
+        }
+        ListRows::Pools(list) => {
             let (place, shown) = list[row];
             pool_cell(view, &view.tables.pools[place], shown, column, width)
         }
-        Rows::Pairs(_, list) => version_pair_cell(view, &list[row].nodes, column, width),
-        Rows::Nodes(list) => node_cell(view, &view.tables.report.nodes[list[row]], column, width),
-        Rows::Steps(_) | Rows::Instances(_) | Rows::Gaps(_) => (String::new(), None),
+        ListRows::VersionGroups(_, list) => version_group_cell(view, &list[row].nodes, column, width),
+        ListRows::Nodes(list) => node_cell(view, &view.tables.report.nodes[list[row]], column, width),
+        ListRows::Steps(_) | ListRows::Instances(_) | ListRows::Gaps(_) => (String::new(), None),
     }
 }
 
-fn patch_status_cell(view: &View<'_>, nodes: &[usize]) -> Text {
-    let nodes = nodes.iter().map(|index| &view.tables.report.nodes[*index]);
+fn target_patch_status_cell(view: &DrawContext<'_>, node_indexes: &[usize]) -> ColoredText {
+    let nodes = node_indexes.iter().map(|index| &view.tables.report.nodes[*index]);
     let (text, is_below) = view
         .tables
-        .target_patch()
-        .map_or_default(|patch| patch.cell(nodes));
+        .target_patch_version()
+        .map_or_default(|patch| patch.status_text_and_any_needs_patch(nodes));
     (text, is_below.then_some(Paint::Limit))
 }
 
-fn state_cell(view: &View<'_>, state: CellState) -> Text {
+fn skew_state_symbol_cell(view: &DrawContext<'_>, state: CellState) -> ColoredText {
     (
-        view.theme.symbol_for_state(state).to_owned(),
-        Some(Paint::of_state(state)),
+        view.theme.symbol_for_skew_state(state).to_owned(),
+        Some(Paint::of_skew_state(state)),
     )
 }
 
 /// The cell for a count. It is a dot or dash for 0, so that other numbers are easier to see.
-fn count_cell(view: &View<'_>, count: usize) -> Text {
+fn count_cell(view: &DrawContext<'_>, count: usize) -> ColoredText {
     match count {
         0 => (view.theme.utf8_or_ascii("·", "-").to_owned(), Some(Paint::Faint)),
         count => (sentences::with_thousands_separators(count), Some(Paint::Limit)),
     }
 }
 
-fn pool_cell(view: &View<'_>, pool: &Pool, shown_nodes: usize, column: Column, width: usize) -> Text {
+fn pool_cell(
+    view: &DrawContext<'_>,
+    pool: &PoolSummary,
+    nodes_passing_filter: usize,
+    column: Column,
+    width: usize,
+) -> ColoredText {
     let row = &pool.row;
     match column {
-        Column::Pool => (view.theme.printable(&pool.name), None),
+        Column::Pool => (view.theme.mask_and_escape(&pool.name), None),
         Column::KubeProxies if row.kube_proxies.is_empty() => ("-".to_owned(), Some(Paint::Faint)),
-        Column::KubeProxies => (view.theme.printable(&bars::minors_text(&row.kube_proxies)), None),
-        Column::Why if pool.why.involves_version_skew() => (pool.why.text(), Some(Paint::Bad)),
-        Column::Why => (pool.why.text(), Some(Paint::Limit)),
-        Column::Nodes if shown_nodes < row.nodes => {
+        Column::KubeProxies => (
+            view.theme
+                .mask_and_escape(&bars::minor_list_or_range_text(&row.kube_proxies)),
+            None,
+        ),
+        Column::Why if pool.why.involves_version_skew() => {
+            (pool.why.comma_separated_text(), Some(Paint::Bad))
+        }
+        Column::Why => (pool.why.comma_separated_text(), Some(Paint::Limit)),
+        Column::Nodes if nodes_passing_filter < row.nodes => {
             let text = format!(
                 "{} of {}",
-                sentences::with_thousands_separators(shown_nodes),
+                sentences::with_thousands_separators(nodes_passing_filter),
                 sentences::with_thousands_separators(row.nodes)
             );
             (text, None)
         }
         Column::Nodes => (sentences::with_thousands_separators(row.nodes), None),
         Column::Kubelets => {
-            let text = bars::kubelet_counts_within(pool, width, view.theme.is_utf8());
+            let text = bars::kubelet_version_counts_fitting_width(pool, width, view.theme.can_show_utf8());
             (text, (pool.stragglers > 0).then_some(Paint::Limit))
         }
-        Column::Now => state_cell(view, row.now),
+        Column::Now => skew_state_symbol_cell(view, row.now),
         Column::Hop(place) => row
             .hops
             .get(place)
-            .map_or_else(Default::default, |hop| state_cell(view, *hop)),
+            .map_or_else(Default::default, |hop| skew_state_symbol_cell(view, *hop)),
         Column::GoodUntil => match row.good_until {
             _ if row.judged == 0 => ("-".to_owned(), Some(Paint::Faint)),
             _ if row.is_out_today => ("out today".to_owned(), Some(Paint::Bad)),
-            Some(minor) if row.half_unread => (view.theme.printable(&format!("≤{minor}")), None),
+            Some(minor) if row.half_unread => (view.theme.mask_and_escape(&format!("≤{minor}")), None),
             Some(minor) => (
-                view.tables.report.good_until.of_pool(row, minor).to_string(),
+                view.tables
+                    .report
+                    .good_until
+                    .newest_minor_supported_by_pool(row, minor)
+                    .to_string(),
                 None,
             ),
             None => ("?".to_owned(), Some(Paint::Newer)),
@@ -222,81 +251,103 @@ fn pool_cell(view: &View<'_>, pool: &Pool, shown_nodes: usize, column: Column, w
         Column::ToUpgrade => count_cell(view, pool.to_upgrade),
         Column::Cordoned => count_cell(view, row.cordoned),
         Column::NotReady => count_cell(view, pool.not_ready),
-        Column::Steps => (view.theme.printable(&sentences::numbers(&row.steps)), None),
-        _ => Text::default(),
+        Column::Steps => (
+            view.theme
+                .mask_and_escape(&sentences::numbers_as_ranges(&row.steps)),
+            None,
+        ),
+        _ => ColoredText::default(),
     }
 }
 
-fn version_pair_cell(view: &View<'_>, nodes: &[usize], column: Column, width: usize) -> Text {
+fn version_group_cell(
+    view: &DrawContext<'_>,
+    node_indexes: &[usize],
+    column: Column,
+    width: usize,
+) -> ColoredText {
     let all = &view.tables.report.nodes;
-    let count =
-        |is: fn(&NodeRow) -> bool| count_cell(view, nodes.iter().filter(|&&node| is(&all[node])).count());
-    let (now, hops) = worst_states_now_and_per_hop(&view.tables.report, nodes);
+    let count = |is: fn(&NodeRow) -> bool| {
+        count_cell(view, node_indexes.iter().filter(|&&node| is(&all[node])).count())
+    };
+    let (now, hops) = worst_skew_states_now_and_per_minor(&view.tables.report, node_indexes);
     match column {
-        Column::Nodes => (sentences::with_thousands_separators(nodes.len()), None),
-        Column::Now => state_cell(view, now),
+        Column::Nodes => (sentences::with_thousands_separators(node_indexes.len()), None),
+        Column::Now => skew_state_symbol_cell(view, now),
         Column::Hop(place) => hops
             .get(place)
-            .map_or_else(Default::default, |hop| state_cell(view, *hop)),
+            .map_or_else(Default::default, |hop| skew_state_symbol_cell(view, *hop)),
         Column::Cordoned => count(|node| node.cordoned),
         Column::NotReady => count(|node| node.ready == Some(false)),
         // The rows may differ in a suffix alone.
-        Column::Kubelet => (view.theme.printable(node_rows::kubelet(&all[nodes[0]])), None),
-        Column::KubeProxy => (view.theme.printable(&node_rows::kube_proxy(&all[nodes[0]])), None),
-        _ => nodes.first().map_or_else(Default::default, |first| {
+        Column::Kubelet => (
+            view.theme
+                .mask_and_escape(node_rows::kubelet_version_text(&all[node_indexes[0]])),
+            None,
+        ),
+        Column::KubeProxy => (
+            view.theme
+                .mask_and_escape(&node_rows::kube_proxy_versions_text(&all[node_indexes[0]])),
+            None,
+        ),
+        _ => node_indexes.first().map_or_else(Default::default, |first| {
             node_cell(view, &all[*first], column, width)
         }),
     }
 }
 
-fn node_cell(view: &View<'_>, node: &NodeRow, column: Column, width: usize) -> Text {
+fn node_cell(view: &DrawContext<'_>, node: &NodeRow, column: Column, width: usize) -> ColoredText {
     let optional = |text: Option<&str>| match text {
-        Some(text) => (view.theme.printable(text), None),
+        Some(text) => (view.theme.mask_and_escape(text), None),
         None => ("-".to_owned(), Some(Paint::Faint)),
     };
     let cell = |cell: &crate::report::Cell| {
-        let mark = view.theme.symbol_for_state(cell.state);
+        let mark = view.theme.symbol_for_skew_state(cell.state);
         let text = node_rows::minors_behind_text(cell)
             .map_or_else(|| mark.to_owned(), |far| format!("{mark} {far}"));
-        (text, Some(Paint::of_state(cell.state)))
+        (text, Some(Paint::of_skew_state(cell.state)))
     };
     match column {
         // The names in a pool differ at their end.
         Column::Node => {
-            let name = view.theme.printable(view.tables.short_name(node));
+            let name = view
+                .theme
+                .mask_and_escape(view.tables.node_name_without_shared_domain(node));
             (
-                shortened(&name, width, view.theme.utf8_or_ascii("…", "...")),
+                shorten_in_middle(&name, width, view.theme.utf8_or_ascii("…", "...")),
                 None,
             )
         }
         Column::Pool => optional(node.pool.as_deref().or(Some(view.tables.no_pool_label))),
         Column::Zone => optional(node.zone.as_deref()),
-        Column::Status => match node_rows::status(node) {
+        Column::Status => match node_rows::node_status_text(node) {
             "Ready" => ("Ready".to_owned(), None),
             status if node.is_judged() => (status.to_owned(), Some(Paint::Limit)),
             status => (status.to_owned(), Some(Paint::Faint)),
         },
         Column::Kubelet => (
             view.theme
-                .printable(&without_vendor_suffixes(node_rows::kubelet(node))),
+                .mask_and_escape(&without_vendor_suffixes(node_rows::kubelet_version_text(node))),
             None,
         ),
         Column::KubeProxy => (
             view.theme
-                .printable(&without_vendor_suffixes(&node_rows::kube_proxy(node))),
+                .mask_and_escape(&without_vendor_suffixes(&node_rows::kube_proxy_versions_text(
+                    node,
+                ))),
             None,
         ),
-        Column::Pair => (node_rows::kubelet_to_proxy_distance_text(node), None),
+        Column::Pair => (node_rows::kubelet_proxy_skew_text(node), None),
         Column::Now => cell(&node.now),
         Column::Hop(place) => node.hops.get(place).map_or_else(Default::default, cell),
         Column::GoodUntil => {
             let is_out = node.is_out_today && node.is_judged();
             (
                 view.theme
-                    .printable(&node_rows::good_until(node, &view.tables.report)),
+                    .mask_and_escape(&node_rows::newest_supported_minor_text(node, &view.tables.report)),
                 is_out.then_some(Paint::Bad),
             )
         }
-        _ => Text::default(),
+        _ => ColoredText::default(),
     }
 }

@@ -4,28 +4,28 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 
-use super::columns::{draw_cells, visible_rows};
+use super::columns::{draw_table_line, visible_rows};
 use super::page::{Page, PageWriter};
 use super::theme::Theme;
-use crate::render::fleet::columns::Column;
-use crate::render::fleet::layout::{GAP, Layout};
+use crate::render::fleet::columns::ClusterListColumn;
+use crate::render::fleet::layout::{ClusterListLayout, GAP};
 use crate::render::fleet::row;
-use crate::render::shortened::shortened;
+use crate::render::shortened::shorten_in_middle;
 use crate::render::terminal_style::Paint;
 use crate::report::Mode;
 use crate::report::fleet::Fleet;
-use crate::triage::keys::{Binding, bindings};
+use crate::triage::keys::{KeyBinding, all_key_bindings};
 
-/// The cells of a cluster, in the order of [`Column::ALL`].
-pub(in crate::triage) type Cells = [String; Column::ALL.len()];
+/// The texts in one cluster's row of the list of clusters, in the order of [`ClusterListColumn::ALL`].
+pub(in crate::triage) type ClusterTableCells = [String; ClusterListColumn::ALL.len()];
 
 /// The number of lines for the verdict of the cluster under the cursor.
 const VERDICT_LINES: u16 = 3;
 
 pub(in crate::triage) struct ClustersView<'a> {
     pub(in crate::triage) fleet: &'a Fleet,
-    pub(in crate::triage) cells: &'a [Cells],
-    /// The indexes of the rows that pass the filter.
+    pub(in crate::triage) cells: &'a [ClusterTableCells],
+    /// The indexes of the clusters that match the user's filter.
     pub(in crate::triage) shown: &'a [usize],
     pub(in crate::triage) cursor: usize,
     pub(in crate::triage) foot: String,
@@ -39,7 +39,7 @@ pub(in crate::triage) fn draw_clusters(view: &ClustersView<'_>, theme: &Theme, b
         buffer.set_stringn(
             0,
             y,
-            theme.clip(&theme.printable(text), width),
+            theme.clip(&theme.mask_and_escape(text), width),
             width,
             theme.style_for(Some(paint)),
         );
@@ -47,7 +47,7 @@ pub(in crate::triage) fn draw_clusters(view: &ClustersView<'_>, theme: &Theme, b
     if area.width < 20 || area.height < VERDICT_LINES + 6 {
         return text(0, "too small", Paint::Faint);
     }
-    text(0, &row::summary(view.fleet), Paint::Strong);
+    text(0, &row::fleet_summary_line(view.fleet), Paint::Strong);
     if view
         .fleet
         .rows
@@ -64,7 +64,9 @@ pub(in crate::triage) fn draw_clusters(view: &ClustersView<'_>, theme: &Theme, b
     let mut page = PageWriter::new(*theme, width);
     let mut below = Rect::new(0, 2, area.width, area.height - 3);
     if view.shows_help {
-        for Binding { shown, does, .. } in bindings().filter(|binding| binding.applies_to_cluster_list()) {
+        for KeyBinding { shown, does, .. } in
+            all_key_bindings().filter(|binding| binding.applies_to_cluster_list())
+        {
             page.push_field(shown, does, None);
         }
     } else if let Some(index) = view.shown.get(view.cursor) {
@@ -79,8 +81,8 @@ pub(in crate::triage) fn draw_clusters(view: &ClustersView<'_>, theme: &Theme, b
         );
         let cluster = &view.fleet.rows[*index];
         page.push_text(
-            &row::line_for_people(cluster),
-            Some(Paint::of_verdict(row::shown_verdict(cluster))),
+            &row::human_readable_cluster_line(cluster),
+            Some(Paint::of_verdict(row::verdict_for_sign_and_color(cluster))),
         );
         (below.y, below.height) = (below.bottom() - VERDICT_LINES, VERDICT_LINES);
         page.lines.truncate(usize::from(VERDICT_LINES));
@@ -92,11 +94,12 @@ pub(in crate::triage) fn draw_clusters(view: &ClustersView<'_>, theme: &Theme, b
 
 fn draw_cluster_table(view: &ClustersView<'_>, theme: &Theme, area: Rect, buffer: &mut Buffer) {
     let dots = theme.utf8_or_ascii("…", "...");
-    let cell = |index: usize, column: Column| theme.printable(&view.cells[index][column as usize]);
-    let layout = Layout::of(view.fleet, usize::from(area.width) - 2, dots, cell);
+    let cell =
+        |index: usize, column: ClusterListColumn| theme.mask_and_escape(&view.cells[index][column as usize]);
+    let layout = ClusterListLayout::fit_to_terminal(view.fleet, usize::from(area.width) - 2, dots, cell);
     let columns = || layout.columns.iter().copied();
-    let heads = columns().map(|(column, width)| ((column.head().to_owned(), Some(Paint::Faint)), width));
-    draw_cells(theme, (2, area.y), buffer, Style::new(), (GAP, heads));
+    let heads = columns().map(|(column, width)| ((column.heading().to_owned(), Some(Paint::Faint)), width));
+    draw_table_line(theme, (2, area.y), buffer, Style::new(), (GAP, heads));
     let visible = visible_rows(view.shown.len(), view.cursor, usize::from(area.height) - 1);
     for (y, position) in (area.y + 1..).zip(visible) {
         let index = view.shown[position];
@@ -106,14 +109,17 @@ fn draw_cluster_table(view: &ClustersView<'_>, theme: &Theme, area: Rect, buffer
             buffer.set_style(Rect { y, height: 1, ..area }, style);
             buffer.set_stringn(0, y, theme.utf8_or_ascii("▸", ">"), 1, style);
         }
-        let paint = Paint::of_verdict(row::shown_verdict(&view.fleet.rows[index]));
+        let paint = Paint::of_verdict(row::verdict_for_sign_and_color(&view.fleet.rows[index]));
         let cells = columns().map(|(column, width)| {
             let cell = match column {
-                Column::Cluster => layout.names[index].clone(),
-                _ => shortened(cell(index, column), width, dots),
+                ClusterListColumn::Cluster => layout.names[index].clone(),
+                _ => shorten_in_middle(cell(index, column), width, dots),
             };
-            ((cell, (column == Column::Verdict).then_some(paint)), width)
+            (
+                (cell, (column == ClusterListColumn::Verdict).then_some(paint)),
+                width,
+            )
         });
-        draw_cells(theme, (2, y), buffer, style, (GAP, cells));
+        draw_table_line(theme, (2, y), buffer, style, (GAP, cells));
     }
 }

@@ -3,13 +3,15 @@
 use unicode_width::UnicodeWidthStr as _;
 
 const INDENT: usize = 2;
-/// How much further the later rows are indented.
+/// How much further than its first row the continuation rows of a wrapped command are indented.
 const HANGING_INDENT: usize = 4;
 
-/// A character, with the backslash that escapes it.
+/// One character of a shell command, together with the backslash that escapes it, if any. A line break must not separate
+/// them.
 struct ShellChar {
     text: String,
-    /// Whether a single quote is open after this character. A backslash would be text there.
+    /// Whether a single quote is open after this character. A backslash would be literal there, and could not continue
+    /// the line.
     is_quoted: bool,
 }
 
@@ -34,8 +36,12 @@ pub(super) fn wrap_command(line: &str, width: usize) -> Vec<String> {
             .unwrap_or(text.width());
         match rows.last_mut() {
             Some(row) if row.width() + 1 + needed <= room => row.extend([" ", text]),
-            Some(_) => rows.extend(start_row_with_word(word, indent + HANGING_INDENT, width - 1)),
-            None => rows = start_row_with_word(word, indent, width - 1),
+            Some(_) => rows.extend(wrap_word_with_best_indent(
+                word,
+                indent + HANGING_INDENT,
+                width - 1,
+            )),
+            None => rows = wrap_word_with_best_indent(word, indent, width - 1),
         }
     }
     for row in rows.iter_mut().rev().skip(1) {
@@ -61,23 +67,24 @@ fn split_shell_chars(line: &str) -> Vec<ShellChar> {
     shell_chars
 }
 
-/// Lays out a word that begins a new row. The word is indented less if that saves a row, or if a row before a cut would
-/// not be full: the blank there would end the word.
-fn start_row_with_word(word: &[ShellChar], indent: usize, room: usize) -> Vec<String> {
-    let has_gap = |rows: &[String]| rows.iter().rev().skip(1).any(|row| row.width() < room);
-    let layouts = (1..=indent)
+/// Lays out a shell word that begins a new row of a wrapped command, on several rows if it is too long. It is indented by
+/// less than `max_indent` if that saves a row, or if a row would otherwise end with padding inside the word, which the
+/// shell would read as two words.
+fn wrap_word_with_best_indent(word: &[ShellChar], max_indent: usize, row_width: usize) -> Vec<String> {
+    let has_gap = |rows: &[String]| rows.iter().rev().skip(1).any(|row| row.width() < row_width);
+    let layouts = (1..=max_indent)
         .rev()
-        .map(|indent| cut_word_into_rows(word, indent, room));
+        .map(|indent| cut_word_into_rows(word, indent, row_width));
     layouts
         .min_by_key(|rows| (has_gap(rows), rows.len()))
         .unwrap_or_default()
 }
 
-/// Cuts a word into rows. Wherever a row is full, the word continues in the first column of the next.
-fn cut_word_into_rows(word: &[ShellChar], indent: usize, room: usize) -> Vec<String> {
+/// Cuts a long shell word into rows of at most `row_width` columns. Only the first row is indented.
+fn cut_word_into_rows(word: &[ShellChar], indent: usize, row_width: usize) -> Vec<String> {
     let (mut rows, mut row, mut quote) = (Vec::new(), " ".repeat(indent), "");
     for shell_char in word {
-        if row.width() + shell_char.text.width() + usize::from(shell_char.is_quoted) > room {
+        if row.width() + shell_char.text.width() + usize::from(shell_char.is_quoted) > row_width {
             rows.push(std::mem::replace(&mut row, quote.to_owned()) + quote);
         }
         row += &shell_char.text;

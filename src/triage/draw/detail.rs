@@ -1,62 +1,63 @@
 //! The details of a row: a pair of versions, a node, a plan step, an instance or a gap. Those of a pool are in
 //! [`super::pool`].
 
-use super::columns::Text;
+use super::columns::ColoredText;
 use super::findings::{
-    step_heading, step_lines, write_commands, write_findings, write_findings_of_nodes, write_risks,
-    write_step_for_pool,
+    step_heading, step_summary_lines, write_findings, write_findings_of_nodes, write_risks,
+    write_step_commands_and_notes, write_step_for_pool,
 };
 use super::page::PageWriter;
-use super::{View, pool};
+use super::{DrawContext, pool};
 use crate::plan::steps::{Plan, Step};
-use crate::render::advice::{rollback_cost, rollback_terms};
+use crate::render::advice::{platform_rollback_conditions, rollback_cost_phrase};
 use crate::render::terminal_style::Paint;
 use crate::render::{node_rows, sentences};
 use crate::report::{Cell, CellState, Evidence, FindingRow, NodeRow};
-use crate::triage::rows::{Rows, worst_states_now_and_per_hop};
-use crate::triage::tables::{NAMES, PairVersions};
+use crate::triage::rows::{ListRows, worst_skew_states_now_and_per_minor};
+use crate::triage::tables::{KubeletAndProxyVersions, NAMES};
 use crate::triage::work::StepTasks;
 
 /// The details of the row under the cursor.
-pub(super) fn details_page(view: &View<'_>, width: usize) -> PageWriter {
+pub(super) fn details_of_row_at_cursor(view: &DrawContext<'_>, width: usize) -> PageWriter {
     let mut page = PageWriter::new(view.theme, width);
-    let row = view.state.visible_list_level().cursor;
+    let row = view.state.visible_list_screen().cursor;
     if row < view.rows.len() {
         match view.rows {
-            Rows::Pools(rows) => {
+            ListRows::Pools(rows) => {
                 pool::write_pool_details(view, &view.tables.pools[rows[row].0], width, &mut page);
             }
-            Rows::Pairs(name, pairs) => {
+            ListRows::VersionGroups(name, pairs) => {
                 let pool = name.as_deref().unwrap_or(view.tables.no_pool_label);
-                let PairVersions { kubelet, kube_proxy } = &pairs[row].versions;
+                let KubeletAndProxyVersions { kubelet, kube_proxy } = &pairs[row].versions;
                 page.push_heading(&format!(
                     "pool {pool}: kubelet {kubelet}, kube-proxy {kube_proxy}"
                 ));
-                write_node_group(view, &pairs[row].nodes, &mut page);
+                write_version_group_details(view, &pairs[row].nodes, &mut page);
             }
-            Rows::Nodes(rows) => write_node(view, rows[row], &mut page),
-            Rows::Steps(_) => {
-                if let Some(plan) = view.base.report.whole_plan() {
-                    write_step(view, plan, row, &mut page);
+            ListRows::Nodes(rows) => write_node_details(view, rows[row], &mut page),
+            ListRows::Steps(_) => {
+                if let Some(plan) = view.base.report.plan_including_patch_steps() {
+                    write_plan_step_details(view, plan, row, &mut page);
                 }
             }
-            Rows::Instances(_) => write_instance(view, row, &mut page),
-            Rows::Gaps(_) => write_unassessed_check(view, row, &mut page),
+            ListRows::Instances(_) => write_control_plane_instance_details(view, row, &mut page),
+            ListRows::Gaps(_) => write_not_assessed_item_details(view, row, &mut page),
         }
     }
     page
 }
 
-/// The text of a row in a list without columns: a step, an instance or a gap.
-pub(super) fn row_text(view: &View<'_>, row: usize) -> Text {
+/// The text of a row in a list without columns: a plan step, a control plane instance, or something that was not
+/// assessed.
+pub(super) fn text_of_columnless_row(view: &DrawContext<'_>, row: usize) -> ColoredText {
     let report = &view.tables.report;
     match view.rows {
-        Rows::Steps(_) => {
+        ListRows::Steps(_) => {
             let Some(step) = row
                 .checked_sub(1)
-                .and_then(|place| view.base.report.whole_plan()?.steps.get(place))
+                .and_then(|place| view.base.report.plan_including_patch_steps()?.steps.get(place))
             else {
-                let start = if view.state.marks.is_empty() {
+                let start = if view.state.what_ifs.is_empty() {
                     "as it is today"
                 } else {
                     "with the what-ifs"
@@ -75,18 +76,18 @@ pub(super) fn row_text(view: &View<'_>, row: usize) -> Text {
                 format!(
                     "{:>2}  {when}{}",
                     step.number,
-                    step_lines(&view.base.report, step).join("; ")
+                    step_summary_lines(&view.base.report, step).join("; ")
                 ),
                 paint,
             )
         }
-        Rows::Instances(_) => {
+        ListRows::Instances(_) => {
             let one = &report.control_plane.instances[row];
             let on = one.node.as_ref().map_or_default(|node| format!(" on {node}"));
             let text = format!(
                 "{:24} {} {}{on}",
                 one.component,
-                sentences::instance_version(one),
+                sentences::instance_version_text(one),
                 one.name
             );
             let worst = findings_of_instance(view, row)
@@ -94,70 +95,78 @@ pub(super) fn row_text(view: &View<'_>, row: usize) -> Text {
                 .max();
             (text, worst.map(Paint::of_severity))
         }
-        Rows::Gaps(_) => {
+        ListRows::Gaps(_) => {
             let gap = &report.not_assessed[row];
             let text = sentences::gap_texts_for_report(gap, report);
             let paint = if gap.required { Paint::Bad } else { Paint::Limit };
             (format!("{}: {}", text.title, text.reason), Some(paint))
         }
-        Rows::Pools(_) | Rows::Pairs(..) | Rows::Nodes(_) => Text::default(),
+        ListRows::Pools(_) | ListRows::VersionGroups(..) | ListRows::Nodes(_) => ColoredText::default(),
     }
 }
 
-/// Writes the worst state of these nodes at each minor, one on each line, with the number of nodes in that state.
-pub(super) fn write_worst_states(view: &View<'_>, nodes: &[usize], page: &mut PageWriter) {
+/// Writes a line for today and for each later minor version of the control plane: the worst skew state among these nodes,
+/// and how many of them are in it.
+pub(super) fn write_worst_skew_state_per_minor(
+    view: &DrawContext<'_>,
+    node_indexes: &[usize],
+    page: &mut PageWriter,
+) {
     let report = &view.tables.report;
-    let (now, hops) = worst_states_now_and_per_hop(report, nodes);
+    let (now, hops) = worst_skew_states_now_and_per_minor(report, node_indexes);
     let count = |state: CellState, place: Option<usize>| {
         let is_so = |index: &&usize| {
             let row = &report.nodes[**index];
             let cell = place.map_or(Some(&row.now), |place| row.hops.get(place));
             cell.is_some_and(|cell| cell.state == state)
         };
-        nodes.iter().filter(is_so).count()
+        node_indexes.iter().filter(is_so).count()
     };
-    let heading = node_rows::now_heading(report);
+    let heading = node_rows::current_version_column_heading(report);
     let today = std::iter::once((heading, now, None));
     let later = report.columns.iter().zip(hops).enumerate();
     for (name, state, place) in
         today.chain(later.map(|(place, (minor, state))| (minor.to_string(), state, Some(place))))
     {
-        let mark = view.theme.symbol_for_state(state);
-        let meaning = node_rows::meaning(state);
+        let mark = view.theme.symbol_for_skew_state(state);
+        let meaning = node_rows::legend_text_of_state(state);
         let said = if mark == meaning {
             String::new()
         } else {
             format!(" {meaning}")
         };
-        let nodes = sentences::of(count(state, place), nodes.len(), "node");
+        let nodes = sentences::of(count(state, place), node_indexes.len(), "node");
         page.push_field(
             &name,
             &format!("{mark}{said}: {nodes}"),
-            Some(Paint::of_state(state)),
+            Some(Paint::of_skew_state(state)),
         );
     }
 }
 
 /// Writes the common properties of several nodes with the same versions, and their names.
-fn write_node_group(view: &View<'_>, nodes: &[usize], page: &mut PageWriter) {
-    write_worst_states(view, nodes, page);
+fn write_version_group_details(view: &DrawContext<'_>, node_indexes: &[usize], page: &mut PageWriter) {
+    write_worst_skew_state_per_minor(view, node_indexes, page);
     let all = &view.tables.report.nodes;
-    let names: Vec<&str> = nodes.iter().map(|index| all[*index].name.as_str()).collect();
+    let names: Vec<&str> = node_indexes
+        .iter()
+        .map(|index| all[*index].name.as_str())
+        .collect();
     page.push_field("nodes", &sentences::names(&names, 3 * NAMES), None);
-    write_findings_of_nodes(view, nodes, page);
-    if let Some(first) = nodes.first() {
-        write_steps_of_node(view, &all[*first], page);
+    write_findings_of_nodes(view, node_indexes, page);
+    if let Some(first) = node_indexes.first() {
+        write_plan_steps_of_node(view, &all[*first], page);
     }
 }
 
-fn write_step(view: &View<'_>, plan: &Plan, row: usize, page: &mut PageWriter) {
+fn write_plan_step_details(view: &DrawContext<'_>, plan: &Plan, row: usize, page: &mut PageWriter) {
     let report = &view.base.report;
     let Some(step) = row.checked_sub(1).and_then(|place| plan.steps.get(place)) else {
         page.push_heading("The plan");
         page.push_text(&sentences::plan_heading(plan, &report.plan_facts), None);
-        let pools = sentences::Pools::new(&report.nodes);
-        let lagging_nodes_warning =
-            (report.plan_facts.nodes_harmed_by_lag()).map(|it| sentences::lagging_nodes_warning(it, &pools));
+        let pools = sentences::PoolsOfNodes::new(&report.nodes);
+        let lagging_nodes_warning = (report.plan_facts.nodes_lagging_beyond_platform_limit())
+            .map(|it| sentences::lagging_nodes_warning(it, &pools));
         for line in sentences::possible_extra_node_upgrades(report, plan)
             .chain(lagging_nodes_warning)
             .chain(sentences::note_on_optional_node_upgrades(
@@ -177,23 +186,27 @@ fn write_step(view: &View<'_>, plan: &Plan, row: usize, page: &mut PageWriter) {
         return;
     };
     page.push_heading(&step_heading(step));
-    for line in step_lines(&view.base.report, step) {
+    for line in step_summary_lines(&view.base.report, step) {
         page.push_text(&line, None);
     }
     write_risks(report.risks_at(step.number), page);
     let work = StepTasks::of_whole_step(report, step);
-    write_commands(view, &work, true, page);
+    write_step_commands_and_notes(view, &work, true, page);
     for note in &step.notes {
-        page.push_field("note", &sentences::note(note, NAMES), Some(Paint::Limit));
+        page.push_field(
+            "note",
+            &sentences::step_note_text(note, NAMES),
+            Some(Paint::Limit),
+        );
     }
     let cost = report
         .advice()
         .step(step.number)
-        .and_then(|advice| rollback_cost(step, advice));
+        .and_then(|advice| rollback_cost_phrase(step, advice));
     page.push_field("rollback", &cost.unwrap_or_default(), None);
     page.push_field(
         "terms",
-        &rollback_terms(report.advice(), step).unwrap_or_default(),
+        &platform_rollback_conditions(report.advice(), step).unwrap_or_default(),
         None,
     );
     let mut sources: Vec<&str> = work.tasks.iter().map(|task| task.source()).collect();
@@ -202,10 +215,13 @@ fn write_step(view: &View<'_>, plan: &Plan, row: usize, page: &mut PageWriter) {
     page.push_field("nodes", &sentences::names(&step.nodes, NAMES), None);
 }
 
-/// The findings about an instance, with its own numbers.
-fn findings_of_instance<'a>(view: &'a View<'_>, row: usize) -> impl Iterator<Item = FindingRow> + 'a {
+/// The findings about a control plane instance, with the version distances of that instance alone.
+fn findings_of_instance<'a>(
+    view: &'a DrawContext<'_>,
+    instance_index: usize,
+) -> impl Iterator<Item = FindingRow> + 'a {
     let report = &view.tables.report;
-    let instance = &report.control_plane.instances[row];
+    let instance = &report.control_plane.instances[instance_index];
     let findings = report.findings.iter();
     findings.filter_map(move |finding| {
         // Distances belong to a single instance; other evidence is about the component as a whole.
@@ -217,34 +233,38 @@ fn findings_of_instance<'a>(view: &'a View<'_>, row: usize) -> impl Iterator<Ite
     })
 }
 
-fn write_instance(view: &View<'_>, row: usize, page: &mut PageWriter) {
+fn write_control_plane_instance_details(
+    view: &DrawContext<'_>,
+    instance_index: usize,
+    page: &mut PageWriter,
+) {
     let report = &view.tables.report;
-    let one = &report.control_plane.instances[row];
+    let one = &report.control_plane.instances[instance_index];
     page.push_heading(&format!("{} {}", one.component, one.name));
-    page.push_field("version", &sentences::instance_version(one), None);
+    page.push_field("version", &sentences::instance_version_text(one), None);
     page.push_field("node", one.node.as_deref().unwrap_or("-"), None);
-    page.push_field("read from", sentences::instance_source(one.from), None);
+    page.push_field("read from", sentences::version_source_label(one.from), None);
     page.push_field("image", one.image.as_deref().unwrap_or(""), None);
-    write_findings(report, findings_of_instance(view, row), true, page);
+    write_findings(report, findings_of_instance(view, instance_index), true, page);
     let moved = view
         .base
         .report
-        .whole_plan()
+        .plan_including_patch_steps()
         .into_iter()
         .flat_map(|plan| &plan.steps);
     let moves_it = |step: &&Step| step.kind.moves_apiservers() || step.component == Some(one.component);
     for step in moved.filter(moves_it) {
         page.push_field(
             &format!("step {}", step.number),
-            &step_lines(&view.base.report, step).join("; "),
+            &step_summary_lines(&view.base.report, step).join("; "),
             None,
         );
     }
 }
 
-fn write_unassessed_check(view: &View<'_>, row: usize, page: &mut PageWriter) {
+fn write_not_assessed_item_details(view: &DrawContext<'_>, item_index: usize, page: &mut PageWriter) {
     let report = &view.tables.report;
-    let text = sentences::gap_texts_for_report(&report.not_assessed[row], report);
+    let text = sentences::gap_texts_for_report(&report.not_assessed[item_index], report);
     let paint = if text.required { Paint::Bad } else { Paint::Limit };
     page.push_text(&text.title, Some(paint));
     page.push_text(&text.reason, None);
@@ -262,21 +282,21 @@ fn write_unassessed_check(view: &View<'_>, row: usize, page: &mut PageWriter) {
     }
 }
 
-pub(super) fn write_node(view: &View<'_>, index: usize, page: &mut PageWriter) {
-    let node = &view.tables.report.nodes[index];
+pub(super) fn write_node_details(view: &DrawContext<'_>, node_index: usize, page: &mut PageWriter) {
+    let node = &view.tables.report.nodes[node_index];
     page.push_heading(&format!("node {}", node.name));
     let facts = [
         node.pool.as_ref().map(|pool| format!("pool {pool}")),
         node.zone.as_ref().map(|zone| format!("zone {zone}")),
-        Some(node_rows::status(node).to_owned()),
+        Some(node_rows::node_status_text(node).to_owned()),
         node.os.clone(),
         (!node.roles.is_empty()).then(|| node.roles.join(",")),
         node.bound
             .then(|| "its kubelet is upgraded with the control plane".to_owned()),
     ];
     page.push_text(&facts.into_iter().flatten().collect::<Vec<_>>().join(" · "), None);
-    pool::write_node_problems(view, &[index], false, page);
-    page.push_field("kubelet", node_rows::kubelet(node), None);
+    pool::write_node_problems_if_any(view, &[node_index], false, page);
+    page.push_field("kubelet", node_rows::kubelet_version_text(node), None);
     if node.kube_proxy.is_empty() {
         page.push_field("kube-proxy", "none seen", Some(Paint::Faint));
     }
@@ -286,16 +306,16 @@ pub(super) fn write_node(view: &View<'_>, index: usize, page: &mut PageWriter) {
         page.push_field("image", proxy.image.as_deref().unwrap_or(""), Some(Paint::Faint));
     }
     if let Some(distance) = node.pair_distance {
-        let apart = sentences::count(usize::from(distance), "minor version");
+        let apart = sentences::count_with_noun(usize::from(distance), "minor version");
         page.push_field("pair", &format!("{apart} apart"), None);
     }
     page.push_field(
         "good until",
-        &node_rows::good_until(node, &view.tables.report),
+        &node_rows::newest_supported_minor_text(node, &view.tables.report),
         None,
     );
     let report = &view.tables.report;
-    let heading = node_rows::now_heading(report);
+    let heading = node_rows::current_version_column_heading(report);
     let later = report
         .columns
         .iter()
@@ -305,30 +325,31 @@ pub(super) fn write_node(view: &View<'_>, index: usize, page: &mut PageWriter) {
     for (name, cell) in std::iter::once((heading, &node.now)).chain(later) {
         page.push_field(
             &name,
-            &describe_cell(view, cell),
-            Some(Paint::of_state(cell.state)),
+            &describe_node_skew_cell(view, cell),
+            Some(Paint::of_skew_state(cell.state)),
         );
     }
-    write_findings_of_nodes(view, &[index], page);
-    write_steps_of_node(view, node, page);
+    write_findings_of_nodes(view, &[node_index], page);
+    write_plan_steps_of_node(view, node, page);
 }
 
-/// A cell with its sign, its numbers and their meaning.
-fn describe_cell(view: &View<'_>, cell: &Cell) -> String {
-    let mark = view.theme.symbol_for_state(cell.state);
+/// A node's skew at one control plane version, as text: the symbol of its state, how many minor versions its kubelet and
+/// kube-proxy are behind, and what the symbol means.
+fn describe_node_skew_cell(view: &DrawContext<'_>, cell: &Cell) -> String {
+    let mark = view.theme.symbol_for_skew_state(cell.state);
     let numbers = node_rows::minors_behind_text(cell).unwrap_or_default();
-    let meaning = match node_rows::meaning(cell.state) {
+    let meaning = match node_rows::legend_text_of_state(cell.state) {
         meaning if meaning == mark => "",
         meaning => meaning,
     };
     format!("{mark} {numbers} {meaning}").trim_end().to_owned()
 }
 
-pub(super) fn write_steps_of_node(view: &View<'_>, node: &NodeRow, page: &mut PageWriter) {
+pub(super) fn write_plan_steps_of_node(view: &DrawContext<'_>, node: &NodeRow, page: &mut PageWriter) {
     let moved = view
         .base
         .report
-        .whole_plan()
+        .plan_including_patch_steps()
         .into_iter()
         .flat_map(|plan| &plan.steps);
     let moves_it = |step: &&crate::plan::steps::Step| {
@@ -345,7 +366,7 @@ pub(super) fn write_steps_of_node(view: &View<'_>, node: &NodeRow, page: &mut Pa
     let optional = view
         .base
         .report
-        .whole_plan()
+        .plan_including_patch_steps()
         .map_or(&[][..], |plan| &plan.optional);
     if optional.contains(&node.name) {
         page.push_field(

@@ -1,10 +1,10 @@
 //! The findings, risks and plan steps in the details of a row.
 
-use super::View;
+use super::DrawContext;
 use super::page::PageWriter;
 use crate::advice::{Part, Variable};
 use crate::plan::steps::{Step, StepKind};
-use crate::render::advice::{paragraphs, pool_versions, why_pool_moves};
+use crate::render::advice::{instruction_as_paragraphs, pool_version_change_text, why_pool_is_upgraded};
 use crate::render::markup::{self, Span};
 use crate::render::sentences::{self, StepLine};
 use crate::render::terminal_style::Paint;
@@ -13,15 +13,15 @@ use crate::risks::Risk;
 use crate::triage::tables::MAX_NAMED;
 use crate::triage::work::{self, StepTasks};
 
-/// Writes the findings about these nodes, with the numbers of only these nodes.
-pub(super) fn write_findings_of_nodes(view: &View<'_>, nodes: &[usize], page: &mut PageWriter) {
+/// Writes the findings about these nodes, each reduced to the versions and counts of only these nodes.
+pub(super) fn write_findings_of_nodes(view: &DrawContext<'_>, node_indexes: &[usize], page: &mut PageWriter) {
     let report = &view.tables.report;
-    let rows: Vec<&NodeRow> = nodes.iter().map(|index| &report.nodes[*index]).collect();
+    let rows: Vec<&NodeRow> = node_indexes.iter().map(|index| &report.nodes[*index]).collect();
     let own = report
         .findings
         .iter()
         .filter_map(|finding| finding.of_nodes(&rows));
-    write_findings(report, own, nodes.len() == 1, page);
+    write_findings(report, own, node_indexes.len() == 1, page);
 }
 
 /// The text of a finding or risk, followed by "(accepted)" if waivers cover it.
@@ -29,11 +29,12 @@ pub(super) fn with_accepted_suffix(text: String, is_accepted: bool) -> String {
     if is_accepted { text + " (accepted)" } else { text }
 }
 
-/// Writes findings with their rule and their waivers; with `in_full` also the numbers, the source and the remedy.
+/// Writes findings with their rule and their waivers, and optionally with the version numbers, the cited source and the
+/// fix.
 pub(super) fn write_findings(
     report: &Report,
     findings: impl Iterator<Item = FindingRow>,
-    in_full: bool,
+    with_numbers_source_and_fix: bool,
     page: &mut PageWriter,
 ) {
     let mut is_first = true;
@@ -45,7 +46,10 @@ pub(super) fn write_findings(
         let paint = Some(Paint::of_severity(finding.severity));
         page.push_field(
             finding.severity.name(),
-            &with_accepted_suffix(sentences::title(&finding.evidence), report.is_accepted(&finding)),
+            &with_accepted_suffix(
+                sentences::title(&finding.evidence),
+                report.is_fully_covered_by_waivers(&finding),
+            ),
             paint,
         );
         page.push_field("rule", &finding.key, None);
@@ -54,9 +58,9 @@ pub(super) fn write_findings(
             page.push_field("waiver", &sentences::waiver_line(accepted), None);
         }
         if let rest @ 1.. = waivers.count() {
-            page.push_field("", &sentences::more(rest, "waiver"), None);
+            page.push_field("", &sentences::n_more_phrase(rest, "waiver"), None);
         }
-        if in_full {
+        if with_numbers_source_and_fix {
             page.push_field("numbers", &sentences::detail(&finding.evidence), None);
             page.push_field("source", &finding.citations.join(" "), Some(Paint::Faint));
             page.push_field("fix", &sentences::remedy(finding.rule, &finding.evidence), None);
@@ -64,31 +68,32 @@ pub(super) fn write_findings(
     }
 }
 
-/// Writes what one step does to one pool: the pool's own versions and deadline, its instructions and its commands.
+/// Writes what one plan step does to one pool: how many nodes it upgrades, between which versions and why, and then its
+/// instructions and commands.
 pub(super) fn write_step_for_pool(
-    view: &View<'_>,
-    work: &StepTasks<'_>,
-    is_copy_target: bool,
+    view: &DrawContext<'_>,
+    step_tasks: &StepTasks<'_>,
+    is_copied_by_y_key: bool,
     page: &mut PageWriter,
 ) {
-    let step = work.step;
-    let what = match (step.kind, work.moves) {
+    let step = step_tasks.step;
+    let what = match (step.kind, step_tasks.moves) {
         (StepKind::Kubelets, Some(own)) => {
             let parts = [
                 if own.nodes() < own.of() {
                     sentences::of(own.nodes(), own.of(), "node")
                 } else {
-                    sentences::count(own.nodes(), "node")
+                    sentences::count_with_noun(own.nodes(), "node")
                 },
-                pool_versions(own),
-                why_pool_moves(own),
+                pool_version_change_text(own),
+                why_pool_is_upgraded(own),
             ];
             let parts: Vec<String> = parts.into_iter().filter(|part| !part.is_empty()).collect();
             parts.join(", ")
         }
-        _ => step_lines(work.report, step).join("; "),
+        _ => step_summary_lines(step_tasks.report, step).join("; "),
     };
-    let after = match step.number - view.state.walk.min(step.number) {
+    let after = match step.number - view.state.previewed_steps.min(step.number) {
         0 | 1 => String::new(),
         _ => format!(" (after step {})", step.number - 1),
     };
@@ -97,44 +102,49 @@ pub(super) fn write_step_for_pool(
         &(what + &after),
         Some(Paint::Strong),
     );
-    write_commands(view, work, is_copy_target, page);
+    write_step_commands_and_notes(view, step_tasks, is_copied_by_y_key, page);
 }
 
-/// Writes the commands and instructions of a step. The first command is moved before its notes, which would push it off
-/// the screen, unless it only waits for what they ask for.
-pub(super) fn write_commands(
-    view: &View<'_>,
-    work: &StepTasks<'_>,
-    is_copy_target: bool,
+/// Writes the commands and instructions of a plan step. The first command is moved before the instructions above it,
+/// which would push it off the screen, unless it only waits for the work that they describe.
+pub(super) fn write_step_commands_and_notes(
+    view: &DrawContext<'_>,
+    step_tasks: &StepTasks<'_>,
+    is_copied_by_y_key: bool,
     page: &mut PageWriter,
 ) {
-    let earlier = work.tasks.first().copied().zip(work.notes.as_ref());
-    let mut parts: Vec<_> = earlier.into_iter().chain(work.parts()).collect();
+    let earlier = step_tasks.tasks.first().copied().zip(step_tasks.notes.as_ref());
+    let mut parts: Vec<_> = earlier
+        .into_iter()
+        .chain(step_tasks.instructions_and_commands())
+        .collect();
     let first = parts.iter().position(|(_, part)| matches!(part, Part::Block(_)));
-    let notes =
-        first.filter(|first| matches!(parts[*first].1, Part::Block(block) if !work::only_waits(block)));
+    let notes = first
+        .filter(|first| matches!(parts[*first].1, Part::Block(block) if !work::is_wait_only_command(block)));
     if let Some(notes) = notes {
         parts[..=notes].rotate_right(1);
     }
     let see = (notes > Some(0)).then_some("see note");
-    let is_offered = is_copy_target && view.state.copies == 0 && work.reason_not_to_run_now().is_none();
-    let (all, mut number) = (work.command_blocks().len(), 0);
+    let is_offered =
+        is_copied_by_y_key && view.state.copies == 0 && step_tasks.reason_not_to_run_now().is_none();
+    let (all, mut number) = (step_tasks.command_blocks_with_their_task().len(), 0);
     for (task, part) in parts {
         let block = match part {
             Part::Block(block) => block,
             Part::Instruction(lines) => {
-                paragraphs(lines).for_each(|text| {
-                    write_note(if text.starts_with("- ") { "" } else { "note" }, &text, page);
+                instruction_as_paragraphs(lines).for_each(|text| {
+                    write_labeled_instruction(if text.starts_with("- ") { "" } else { "note" }, &text, page);
                 });
                 continue;
             }
         };
         number += 1;
-        let names = work.report.advice().variables().iter().map(Variable::name);
+        let names = step_tasks.report.advice().variables().iter().map(Variable::name);
         let names: Vec<&str> = names
             .filter(|name| block.contains(&format!("{{{name}:?}}")))
             .collect();
-        let subject = work::task_subject_name(task, view.base.no_pool_label).filter(|_| work.moves.is_none());
+        let subject = work::pool_or_node_name_of_task(task, view.base.no_pool_label)
+            .filter(|_| step_tasks.moves.is_none());
         let hints = [
             subject.map(|name| format!("for {name}")),
             (is_offered && number == 1).then(|| "y copies it".to_owned()),
@@ -147,21 +157,26 @@ pub(super) fn write_commands(
             _ => format!("run {number} of {all}"),
         };
         page.push_field(&label, &hints.join("; "), Some(Paint::Faint));
-        if is_copy_target && number == 1 {
-            page.push_main_command(block, work::only_waits(block));
+        if is_copied_by_y_key && number == 1 {
+            page.push_command_to_keep_visible(block, work::is_wait_only_command(block));
         } else {
             page.push_command(block);
         }
     }
-    for line in work.recovery_instructions() {
-        write_note("if", line, page);
+    for line in step_tasks.recovery_instructions() {
+        write_labeled_instruction("if", line, page);
     }
 }
 
-/// Writes an instruction. A bold sentence in it has lines of its own.
-fn write_note(mut label: &str, text: &str, page: &mut PageWriter) {
+/// Writes a Markdown instruction from the runbook as plain text, with `label` before its first line. A bold sentence in
+/// it has lines of its own.
+fn write_labeled_instruction(mut label: &str, text: &str, page: &mut PageWriter) {
     for run in markup::parse_spans(text).chunk_by(|one, next| one.is_bold() == next.is_bold()) {
-        let text = run.iter().map(Span::plain).collect::<String>().replace('`', "");
+        let text = run
+            .iter()
+            .map(Span::terminal_text)
+            .collect::<String>()
+            .replace('`', "");
         page.push_field(
             std::mem::take(&mut label),
             text.trim(),
@@ -178,7 +193,7 @@ pub(super) fn step_heading(step: &Step) -> String {
 }
 
 /// What a step does: a line for each pool.
-pub(super) fn step_lines(report: &Judgement, step: &Step) -> Vec<String> {
+pub(super) fn step_summary_lines(report: &Judgement, step: &Step) -> Vec<String> {
     let text = |line: StepLine| match line.why.as_str() {
         "" => format!("{} {}", line.subject, line.versions),
         why => format!("{} {}, {why}", line.subject, line.versions),
@@ -192,7 +207,7 @@ pub(super) fn step_lines(report: &Judgement, step: &Step) -> Vec<String> {
 /// Writes risks, each with what to do about it.
 pub(super) fn write_risks<'a>(risks: impl Iterator<Item = &'a Risk>, page: &mut PageWriter) {
     for risk in risks {
-        let line = with_accepted_suffix(sentences::risk::line(risk), risk.is_accepted());
+        let line = with_accepted_suffix(sentences::risk::title_with_step_numbers(risk), risk.is_accepted());
         page.push_field("risk", &line, Some(Paint::Limit));
         page.push_field("fix", &sentences::risk::remediation(risk), None);
     }

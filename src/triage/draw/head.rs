@@ -7,22 +7,22 @@ use ratatui::layout::Rect;
 use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 
-use super::{Theme, View, cells};
+use super::{DrawContext, Theme, cells};
 use crate::render::fleet::names;
 use crate::render::terminal_style::Paint;
 use crate::render::{node_rows, sentences, sign_of_headline};
 use crate::report::{Judgement, Mode, Report, Verdict};
 use crate::triage::progress::NodeChanges;
-use crate::triage::rows::{self, Rows};
-use crate::triage::state::{Freshness, Screen, State, Tab};
-use crate::triage::tables::PairVersions;
+use crate::triage::rows::{self, ListRows};
+use crate::triage::state::{Freshness, Screen, Tab, ViewState};
+use crate::triage::tables::KubeletAndProxyVersions;
 
-pub(super) fn draw_header(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
+pub(super) fn draw_header(view: &DrawContext<'_>, area: Rect, buffer: &mut Buffer) {
     let width = usize::from(area.width);
     let below = [
-        target_line(view, width),
+        target_and_status_header_line(view, width),
         pane_tabs_line(view, width),
-        list_description_line(view, width),
+        breadcrumb_and_filter_line(view, width),
     ];
     for (y, line) in (area.y..).zip(verdict_lines(view, area).into_iter().chain(below)) {
         buffer.set_line(area.x, y, &line, area.width);
@@ -30,13 +30,13 @@ pub(super) fn draw_header(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
 }
 
 /// The verdict, wrapped. It is cut only where it would take more than a fifth of the screen.
-pub(super) fn verdict_lines(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
+pub(super) fn verdict_lines(view: &DrawContext<'_>, area: Rect) -> Vec<Line<'static>> {
     let (theme, report) = (&view.theme, &view.tables.report);
-    let (headline, below) = sentences::first_lines(report);
+    let (headline, below) = sentences::headline_and_overflow_lines(report);
     let (text, paint) = if view.state.shows_hypothetical_cluster() {
         // A what-if gets neither the sign nor the colour of a real verdict.
-        (what_if_verdict(view), Paint::Newer)
-    } else if theme.is_utf8() {
+        (what_if_verdict_line(view), Paint::Newer)
+    } else if theme.can_show_utf8() {
         let text = format!("{} {headline}", sign_of_headline(report));
         (text, Paint::of_headline(report))
     } else {
@@ -49,7 +49,7 @@ pub(super) fn verdict_lines(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
         let separator = if wrapped.lines().count() < most { "" } else { ";" };
         wrapped = format!(
             "{wrapped}{separator}\n  {}",
-            theme.clip(&theme.printable(&below.join("; ")), width.saturating_sub(2))
+            theme.clip(&theme.mask_and_escape(&below.join("; ")), width.saturating_sub(2))
         );
     }
     let mut lines: Vec<String> = wrapped.splitn(most, '\n').map(str::to_owned).collect();
@@ -61,17 +61,21 @@ pub(super) fn verdict_lines(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
 }
 
 /// The verdict and the description of the cluster, which stay on the terminal after the view closes.
-pub(in crate::triage) fn summary_after_exit(report: &Judgement, state: &State, theme: &Theme) -> String {
-    let (headline, below) = sentences::first_lines(report);
+pub(in crate::triage) fn verdict_to_print_on_exit(
+    report: &Judgement,
+    state: &ViewState,
+    theme: &Theme,
+) -> String {
+    let (headline, below) = sentences::headline_and_overflow_lines(report);
     let lines = [headline].into_iter().chain(below);
     let lines = lines
-        .chain([sentences::cluster_summary_parts(report).join(" · ")])
-        .chain(stale_notice(state));
+        .chain([sentences::cluster_summary_line_parts(report).join(" · ")])
+        .chain(stale_data_notice(state));
     let lines = lines.map(|line| theme.escape_and_wrap(&line, usize::from(state.size.0)) + "\n");
     lines.collect()
 }
 
-fn stale_notice(state: &State) -> Option<String> {
+fn stale_data_notice(state: &ViewState) -> Option<String> {
     let Freshness::Stale { seconds, why } = &state.freshness else {
         return None;
     };
@@ -79,11 +83,11 @@ fn stale_notice(state: &State) -> Option<String> {
     Some(format!("STALE, last read {since}: {why}"))
 }
 
-/// The first line about a cluster with what-ifs or walked steps. It begins with "WOULD BE", because a narrow screen cuts
-/// the rest.
-fn what_if_verdict(view: &View<'_>) -> String {
+/// The verdict line for a cluster that is shown with what-ifs or after previewed plan steps. It begins with "WOULD BE",
+/// because a narrow screen cuts the rest.
+fn what_if_verdict_line(view: &DrawContext<'_>) -> String {
     let report = &view.tables.report;
-    if view.state.walk == 0 && report.reached().is_none() {
+    if view.state.previewed_steps == 0 && report.reached().is_none() {
         // The first line of a what-if has the difference from today.
         return format!("WOULD BE {}", sentences::headline(report));
     }
@@ -94,19 +98,26 @@ fn what_if_verdict(view: &View<'_>) -> String {
         (None, _, Some(true)) => "IN POLICY",
         (None, _, Some(false)) => "OUT OF POLICY",
     };
-    let mut line = format!("WOULD BE {verdict} {}", what_if_condition(view.state));
+    let mut line = format!(
+        "WOULD BE {verdict} {}",
+        describe_what_ifs_and_previewed_steps(view.state)
+    );
     let out = report.out_today.nodes.len();
     if report.target.is_some() && out > 0 {
-        let _ = write!(line, ", with {} out of policy", sentences::count(out, "node"));
+        let _ = write!(
+            line,
+            ", with {} out of policy",
+            sentences::count_with_noun(out, "node")
+        );
     }
     line
 }
 
 /// How the cluster that is shown differs from the real one: "after step 2", "if pool/gpu ran 1.35", or both.
-pub(super) fn what_if_condition(state: &State) -> String {
-    let after = (state.walk > 0).then(|| format!("after step {}", state.walk));
+pub(super) fn describe_what_ifs_and_previewed_steps(state: &ViewState) -> String {
+    let after = (state.previewed_steps > 0).then(|| format!("after step {}", state.previewed_steps));
     let marks = state
-        .marks
+        .what_ifs
         .iter()
         .map(|mark| format!("{} ran {}", mark.what, mark.minor));
     let marks: Vec<String> = marks.collect();
@@ -114,7 +125,7 @@ pub(super) fn what_if_condition(state: &State) -> String {
     after.into_iter().chain(given).collect::<Vec<_>>().join(", ")
 }
 
-fn target_line(view: &View<'_>, width: usize) -> Line<'static> {
+fn target_and_status_header_line(view: &DrawContext<'_>, width: usize) -> Line<'static> {
     let theme = &view.theme;
     let asked = view
         .base
@@ -124,32 +135,39 @@ fn target_line(view: &View<'_>, width: usize) -> Line<'static> {
         .map(|target| target.text.as_str());
     let target = asked.or(view.base.report.reached()).unwrap_or("none (today)");
     let mut spans = vec![
-        theme.span("target ", Some(Paint::Faint)),
+        theme.escaped_span("target ", Some(Paint::Faint)),
         Span::raw(format!("{} ", theme.utf8_or_ascii("◂", "<"))),
-        theme.span(target, Some(Paint::Strong)),
+        theme.escaped_span(target, Some(Paint::Strong)),
         Span::raw(format!(" {}", theme.utf8_or_ascii("▸", ">"))),
     ];
     let mut add = |text: &str, paint: Paint| {
         spans.push(Span::raw("  "));
-        spans.push(theme.span(text, Some(paint)));
+        spans.push(theme.escaped_span(text, Some(paint)));
     };
-    if let Some(stale) = stale_notice(view.state) {
+    if let Some(stale) = stale_data_notice(view.state) {
         add(&stale, Paint::Bad);
     }
-    let steps = view.base.report.whole_plan().map_or(0, |plan| plan.steps.len());
-    if view.state.walk > 0 {
+    let steps = view
+        .base
+        .report
+        .plan_including_patch_steps()
+        .map_or(0, |plan| plan.steps.len());
+    if view.state.previewed_steps > 0 {
         add(
-            &format!("AFTER STEP {} of {steps}", view.state.walk),
+            &format!("AFTER STEP {} of {steps}", view.state.previewed_steps),
             Paint::Newer,
         );
     }
-    for impossible in sentences::impossible_assumptions(&view.base.report) {
+    for impossible in sentences::warnings_for_too_new_assumptions(&view.base.report) {
         add(&impossible, Paint::Bad);
     }
-    let marks = view.state.marks.len();
+    let marks = view.state.what_ifs.len();
     if marks > 0 {
         add(
-            &format!("{} (a lists, u undoes)", sentences::count(marks, "what-if")),
+            &format!(
+                "{} (a lists, u undoes)",
+                sentences::count_with_noun(marks, "what-if")
+            ),
             Paint::Newer,
         );
     }
@@ -169,8 +187,8 @@ fn target_line(view: &View<'_>, width: usize) -> Line<'static> {
     let total = view.state.progress.as_ref().map(|progress| progress.total);
     if let Some(roll) = total.filter(|roll| *roll != NodeChanges::default()) {
         add(
-            &roll.text(),
-            if roll.is_problem() {
+            &roll.summary_text(),
+            if roll.has_node_joined_out_of_policy() {
                 Paint::Bad
             } else {
                 Paint::Strong
@@ -180,13 +198,13 @@ fn target_line(view: &View<'_>, width: usize) -> Line<'static> {
     let room = width.saturating_sub(spans.iter().map(Span::width).sum::<usize>() + 2);
     spans.extend([
         Span::raw("  "),
-        theme.span(&cluster_name(view, room), Some(Paint::Faint)),
+        theme.escaped_span(&shortened_cluster_name(view, room), Some(Paint::Faint)),
     ]);
     Line::from(spans)
 }
 
 /// The name of the cluster, shortened as in the list of clusters.
-fn cluster_name(view: &View<'_>, width: usize) -> String {
+fn shortened_cluster_name(view: &DrawContext<'_>, width: usize) -> String {
     let source = &view.base.report.source;
     let own = match source.mode {
         Mode::Example => "built-in example",
@@ -197,11 +215,14 @@ fn cluster_name(view: &View<'_>, width: usize) -> String {
         all.push(own);
         all.len() - 1
     });
-    let all: Vec<String> = all.into_iter().map(|name| view.theme.printable(name)).collect();
+    let all: Vec<String> = all
+        .into_iter()
+        .map(|name| view.theme.mask_and_escape(name))
+        .collect();
     names::shorten_names_to_width(&all, width, view.theme.utf8_or_ascii("…", "...")).swap_remove(place)
 }
 
-fn pane_tabs_line(view: &View<'_>, width: usize) -> Line<'static> {
+fn pane_tabs_line(view: &DrawContext<'_>, width: usize) -> Line<'static> {
     let gaps = view.tables.report.not_assessed.len();
     let is_narrow = width < 70;
     let mut spans = Vec::new();
@@ -216,7 +237,7 @@ fn pane_tabs_line(view: &View<'_>, width: usize) -> Line<'static> {
             Tab::NotAssessed if is_narrow => "Gaps",
             tab => tab.name(),
         };
-        let text = format!(" {} {name}{count} ", tab.index() + 1);
+        let text = format!(" {} {name}{count} ", tab.position_in_tab_bar() + 1);
         let style = if tab == view.state.tab {
             view.theme
                 .style_for(Some(Paint::Strong))
@@ -229,49 +250,49 @@ fn pane_tabs_line(view: &View<'_>, width: usize) -> Line<'static> {
     Line::from(spans)
 }
 
-/// Describes the list: the current place, the filters and the order.
-fn list_description_line(view: &View<'_>, width: usize) -> Line<'static> {
+/// The header line above the list: the path of opened screens, the number of rows, the filters and the sort order.
+fn breadcrumb_and_filter_line(view: &DrawContext<'_>, width: usize) -> Line<'static> {
     let state = view.state;
     let mut parts = Vec::new();
-    for level in state.levels() {
+    for level in state.screen_stack_of_current_tab() {
         parts.push(match &level.screen {
             Screen::Pools => "pools".to_owned(),
             Screen::Versions(pool) => {
                 format!("pool {}", pool.as_deref().unwrap_or(view.tables.no_pool_label))
             }
             Screen::Nodes(None) => "all nodes".to_owned(),
-            Screen::Nodes(Some((_, PairVersions { kubelet, kube_proxy }))) => {
+            Screen::Nodes(Some((_, KubeletAndProxyVersions { kubelet, kube_proxy }))) => {
                 format!("kubelet {kubelet}, kube-proxy {kube_proxy}")
             }
             Screen::Plan => view
                 .base
                 .report
-                .whole_plan()
-                .map_or("plan".to_owned(), sentences::plan_counts),
+                .plan_including_patch_steps()
+                .map_or("plan".to_owned(), sentences::upgrade_counts_text),
             Screen::ControlPlane => control_plane_summary(&view.tables.report),
             Screen::NotAssessed => "not assessed".to_owned(),
             Screen::Detail => {
-                let row = state.visible_list_level().cursor;
+                let row = state.visible_list_screen().cursor;
                 view.rows
-                    .row_identity(view.tables, row)
+                    .stable_row_key(view.tables, row)
                     .unwrap_or_else(|| format!("row {}", row + 1))
             }
         });
     }
     let mut text = parts.join(view.theme.utf8_or_ascii(" › ", " > "));
     let all = match view.rows {
-        Rows::Pools(_) => Some((view.tables.pools.len(), "pool")),
-        Rows::Nodes(_) if state.visible_list_level().screen == Screen::Nodes(None) => {
+        ListRows::Pools(_) => Some((view.tables.pools.len(), "pool")),
+        ListRows::Nodes(_) if state.visible_list_screen().screen == Screen::Nodes(None) => {
             Some((view.tables.report.nodes.len(), "node"))
         }
-        Rows::Nodes(rows) => Some((rows.len(), "node")),
+        ListRows::Nodes(rows) => Some((rows.len(), "node")),
         _ => None,
     };
     if let Some((all, noun)) = all {
         let shown = view.rows.len();
         text.push_str(" · ");
         text.push_str(&if shown == all {
-            sentences::count(all, noun)
+            sentences::count_with_noun(all, noun)
         } else {
             sentences::of(shown, all, noun)
         });
@@ -289,26 +310,30 @@ fn list_description_line(view: &View<'_>, width: usize) -> Line<'static> {
             sentences::with_thousands_separators(state.selected.len())
         );
     }
-    let screen = &state.visible_list_level().screen;
-    if let Some(sort) = rows::sort_slot_of_screen(screen).and_then(|place| state.sorts[place]) {
+    let screen = &state.visible_list_screen().screen;
+    if let Some(sort) = rows::sort_order_index_of_screen(screen).and_then(|place| state.sorts[place]) {
         let way = if sort.descending { " (descending)" } else { "" };
         let _ = write!(text, " · by {}{way}", cells::column_heading(sort.column, view));
     }
-    let text = view.theme.clip(&view.theme.printable(&text), width);
+    let text = view.theme.clip(&view.theme.mask_and_escape(&text), width);
     Line::from(Span::styled(text, view.theme.style_for(Some(Paint::Strong))))
 }
 
 fn control_plane_summary(report: &Report) -> String {
     let plane = &report.control_plane;
-    let span = sentences::span(plane.oldest, plane.newest).unwrap_or_else(|| "version unknown".to_owned());
+    let span = sentences::minor_range_text(plane.oldest, plane.newest)
+        .unwrap_or_else(|| "version unknown".to_owned());
     let live = match (&plane.answers, plane.running) {
         (Some(answers), _) => format!(" · {answers}"),
-        (None, Some(running)) => format!(" · {} live", sentences::count(running, "kube-apiserver")),
+        (None, Some(running)) => format!(
+            " · {} live",
+            sentences::count_with_noun(running, "kube-apiserver")
+        ),
         (None, None) => String::new(),
     };
     format!(
         "control plane {span}{live} · policy {} · {}",
         report.policy.name,
-        node_rows::now_heading(report)
+        node_rows::current_version_column_heading(report)
     )
 }

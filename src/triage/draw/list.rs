@@ -4,18 +4,20 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 
-use super::columns::{ColumnSizing, IMPORTANT_PRIORITY, Text, draw_cells, fit_column_widths, visible_rows};
-use super::{View, cells, detail};
+use super::columns::{
+    ColoredText, ColumnSizing, IMPORTANT_PRIORITY, draw_table_line, fit_column_widths, visible_rows,
+};
+use super::{DrawContext, cells, detail};
 use crate::render::terminal_style::Paint;
-use crate::triage::rows::{Column, Rows, columns, sort_pools_as_in_real_cluster};
+use crate::triage::rows::{Column, ListRows, sort_pools_in_real_cluster_order, table_columns_of_screen};
 use crate::triage::state::Screen;
 
-pub(super) fn draw_list(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
-    let screen = &view.state.visible_list_level().screen;
-    let cursor = view.state.visible_list_level().cursor;
+pub(super) fn draw_list(view: &DrawContext<'_>, area: Rect, buffer: &mut Buffer) {
+    let screen = &view.state.visible_list_screen().screen;
+    let cursor = view.state.visible_list_screen().cursor;
     if view.rows.len() == 0 {
         let text = view.theme.clip(
-            &view.theme.printable(&empty_list_text(view)),
+            &view.theme.mask_and_escape(&empty_list_text(view)),
             usize::from(area.width),
         );
         buffer.set_stringn(
@@ -27,7 +29,7 @@ pub(super) fn draw_list(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
         );
         return;
     }
-    let columns = columns(screen, view.tables);
+    let columns = table_columns_of_screen(screen, view.tables);
     if columns.is_empty() {
         for (y, row) in (area.y..).zip(visible_rows(view.rows.len(), cursor, usize::from(area.height))) {
             let line = Rect { y, height: 1, ..area };
@@ -35,8 +37,8 @@ pub(super) fn draw_list(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
                 view,
                 line,
                 buffer,
-                (row == cursor, false),
-                &detail::row_text(view, row),
+                row == cursor,
+                &detail::text_of_columnless_row(view, row),
             );
         }
         return;
@@ -45,24 +47,24 @@ pub(super) fn draw_list(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
 }
 
 /// The text for an empty list.
-fn empty_list_text(view: &View<'_>) -> String {
+fn empty_list_text(view: &DrawContext<'_>) -> String {
     let report = &view.base.report;
     match view.rows {
-        Rows::Steps(_) => match report.no_plan {
+        ListRows::Steps(_) => match report.no_plan {
             Some(why) => crate::render::sentences::no_plan_explanation(why).to_owned(),
             None => "no plan: choose a target with Right".to_owned(),
         },
-        Rows::Gaps(_) => "everything was assessed".to_owned(),
-        Rows::Instances(_) => "no instance of the control plane was seen".to_owned(),
+        ListRows::Gaps(_) => "everything was assessed".to_owned(),
+        ListRows::Instances(_) => "no instance of the control plane was seen".to_owned(),
         _ if report.nodes.is_empty() => "no node was read".to_owned(),
         _ => "no node matches (Esc shows all)".to_owned(),
     }
 }
 
-/// Draws the pools as they are after the walked steps, below the plan.
-pub(super) fn draw_pools_below_plan(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
-    let title = match view.state.walk {
-        0 if view.state.marks.is_empty() => "The pools as they are".to_owned(),
+/// Draws the table of pools below the plan, as they would be after the steps that the user previews.
+pub(super) fn draw_pool_table_below_plan(view: &DrawContext<'_>, area: Rect, buffer: &mut Buffer) {
+    let title = match view.state.previewed_steps {
+        0 if view.state.what_ifs.is_empty() => "The pools as they are".to_owned(),
         0 => "The pools with the what-ifs".to_owned(),
         step => format!("The pools after step {step}"),
     };
@@ -81,18 +83,18 @@ pub(super) fn draw_pools_below_plan(view: &View<'_>, area: Rect, buffer: &mut Bu
     };
     let sizes = view.tables.pools.iter().map(|pool| pool.nodes.len());
     let mut rows: Vec<_> = sizes.enumerate().collect();
-    sort_pools_as_in_real_cluster(&mut rows, view.state, view.tables);
-    let rows = Rows::Pools(rows);
-    let columns = columns(&Screen::Pools, view.tables);
+    sort_pools_in_real_cluster_order(&mut rows, view.state, view.tables);
+    let rows = ListRows::Pools(rows);
+    let columns = table_columns_of_screen(&Screen::Pools, view.tables);
     draw_table(view, below, buffer, (&columns, None), &rows);
 }
 
 fn draw_table(
-    view: &View<'_>,
+    view: &DrawContext<'_>,
     area: Rect,
     buffer: &mut Buffer,
-    (columns, cursor): (&[Column], Option<usize>),
-    rows: &Rows,
+    (columns, cursor_row): (&[Column], Option<usize>),
+    rows: &ListRows,
 ) {
     // Space for the glyphs of the cursor and the selection.
     const GUTTER: usize = 2;
@@ -106,7 +108,7 @@ fn draw_table(
         let widths = fit_column_widths(&fits, room, gap);
         fits.iter()
             .zip(widths)
-            .filter(|(fit, width)| fit.keep >= IMPORTANT_PRIORITY && *width > 0)
+            .filter(|(fit, width)| fit.priority >= IMPORTANT_PRIORITY && *width > 0)
             .count()
     };
     let gap = if kept(1) > kept(2) { 1 } else { 2 };
@@ -120,7 +122,7 @@ fn draw_table(
     let head = shown
         .iter()
         .map(|(column, width)| ((cells::column_heading(*column, view), Some(Paint::Faint)), *width));
-    draw_cells(
+    draw_table_line(
         &view.theme,
         (area.x + 2, area.y),
         buffer,
@@ -128,9 +130,9 @@ fn draw_table(
         (gap, head),
     );
     let height = usize::from(area.height).saturating_sub(1);
-    let seen = visible_rows(rows.len(), cursor.unwrap_or(0), height);
+    let seen = visible_rows(rows.len(), cursor_row.unwrap_or(0), height);
     for (y, row) in (area.y + 1..).zip(seen) {
-        let is_here = cursor == Some(row);
+        let is_here = cursor_row == Some(row);
         let style = if is_here {
             Style::new().add_modifier(Modifier::REVERSED)
         } else {
@@ -140,23 +142,23 @@ fn draw_table(
             buffer.set_style(Rect { y, height: 1, ..area }, style);
             buffer.set_stringn(area.x, y, view.theme.utf8_or_ascii("▸", ">"), 1, style);
         }
-        if cursor.is_some() && cells::is_selected(view, rows, row) {
+        if cursor_row.is_some() && cells::are_all_nodes_of_row_selected(view, rows, row) {
             buffer.set_stringn(area.x + 1, y, view.theme.utf8_or_ascii("●", "*"), 1, style);
         }
         let texts = shown
             .iter()
             .map(|(column, width)| (cells::table_cell_text(view, rows, row, *column, *width), *width));
-        draw_cells(&view.theme, (area.x + 2, y), buffer, style, (gap, texts));
+        draw_table_line(&view.theme, (area.x + 2, y), buffer, style, (gap, texts));
     }
 }
 
 /// Draws a row that has a single text instead of columns.
 fn draw_text_row(
-    view: &View<'_>,
+    view: &DrawContext<'_>,
     area: Rect,
     buffer: &mut Buffer,
-    (is_at_cursor, _): (bool, bool),
-    (text, paint): &Text,
+    is_at_cursor: bool,
+    (text, paint): &ColoredText,
 ) {
     let style = if is_at_cursor {
         view.theme.style_for(*paint).add_modifier(Modifier::REVERSED)
@@ -168,6 +170,6 @@ fn draw_text_row(
         buffer.set_style(area, style);
         buffer.set_stringn(area.x, area.y, view.theme.utf8_or_ascii("▸", ">"), 1, style);
     }
-    let text = view.theme.clip(&view.theme.printable(text), width);
+    let text = view.theme.clip(&view.theme.mask_and_escape(text), width);
     buffer.set_stringn(area.x + 2, area.y, text, width, style);
 }

@@ -19,7 +19,7 @@ mod page;
 mod pool;
 mod theme;
 
-pub(super) use clusters::{Cells, ClustersView, draw_clusters};
-pub(super) use head::summary_after_exit;
-pub(super) use layout::{View, draw, max_detail_scroll, rows_in_page};
+pub(super) use clusters::{ClusterTableCells, ClustersView, draw_clusters};
+pub(super) use head::verdict_to_print_on_exit;
+pub(super) use layout::{DrawContext, draw_whole_screen, max_detail_scroll, rows_in_page};
 pub use theme::Theme;

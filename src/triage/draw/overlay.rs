@@ -6,17 +6,17 @@ use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 use unicode_width::UnicodeWidthStr as _;
 
-use super::View;
+use super::DrawContext;
 use super::page::{Page, PageWriter};
 use crate::render::Format;
 use crate::render::terminal_style::Paint;
-use crate::triage::keys::{TASKS, bindings};
-use crate::triage::state::{Export, Overlay};
+use crate::triage::keys::{BINDINGS_BY_HELP_HEADING, all_key_bindings};
+use crate::triage::state::{Dialog, ExportContent};
 use crate::triage::what_if::format_as_assume_flags;
 
 const MAX_WIDTH: u16 = 76;
 
-pub(super) fn draw_overlay(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
+pub(super) fn draw_open_dialog(view: &DrawContext<'_>, area: Rect, buffer: &mut Buffer) {
     let Some(overlay) = &view.state.overlay else {
         return;
     };
@@ -24,18 +24,18 @@ pub(super) fn draw_overlay(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let inner = usize::from(width - 4);
     let mut scroll = 0;
     let (title, lines) = match overlay {
-        Overlay::Help { scroll: at } => {
+        Dialog::Help { scroll: at } => {
             scroll = *at;
             ("Keys: Down shows more, Esc closes", help_lines(view, inner))
         }
-        Overlay::Marks { cursor } => {
+        Dialog::WhatIfList { cursor } => {
             scroll = cursor.saturating_sub(4);
             (
                 "What-ifs: u removes one, y copies the flags, Esc closes",
-                what_if_lines(view, *cursor, inner),
+                what_if_list_dialog_lines(view, *cursor, inner),
             )
         }
-        Overlay::Formats {
+        Dialog::ExportFormat {
             cursor,
             is_hypothetical,
         } => {
@@ -45,12 +45,13 @@ pub(super) fn draw_overlay(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
                 export_format_choice_lines(view, *cursor, *is_hypothetical),
             )
         }
-        Overlay::Minor { of } => {
+        Dialog::WhatIfMinor { of } => {
             let mut page = PageWriter::new(view.theme, inner);
             page.push_text(&format!("What if {} ran", of.what), None);
             page.push_line(vec![
                 Span::raw(format!("  {} ", view.theme.utf8_or_ascii("◂", "<"))),
-                view.theme.span(&of.minor.to_string(), Some(Paint::Strong)),
+                view.theme
+                    .escaped_span(&of.minor.to_string(), Some(Paint::Strong)),
                 Span::raw(format!(" {}", view.theme.utf8_or_ascii("▸", ">"))),
             ]);
             (
@@ -58,7 +59,7 @@ pub(super) fn draw_overlay(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
                 page.lines,
             )
         }
-        Overlay::Path { what, text } => {
+        Dialog::ExportPath { what, text } => {
             let mut page = PageWriter::new(view.theme, inner);
             page.push_text(&describe_export(*what, view), None);
             page.push_text(
@@ -70,7 +71,7 @@ pub(super) fn draw_overlay(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
                 page.lines,
             )
         }
-        Overlay::Replace { text, .. } => {
+        Dialog::ConfirmOverwrite { text, .. } => {
             let mut page = PageWriter::new(view.theme, inner);
             page.push_text(
                 &format!("{} exists. Replace it?", text.trim()),
@@ -88,7 +89,7 @@ pub(super) fn draw_overlay(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
         width,
         height,
     };
-    draw_frame(view, place, buffer, title);
+    draw_dialog_border(view, place, buffer, title);
     let inside = Rect {
         x: place.x + 2,
         y: place.y + 1,
@@ -98,44 +99,47 @@ pub(super) fn draw_overlay(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     Page::new(lines, scroll).draw(inside, buffer, &view.theme);
 }
 
-fn draw_frame(view: &View<'_>, place: Rect, buffer: &mut Buffer, title: &str) {
+fn draw_dialog_border(view: &DrawContext<'_>, area: Rect, buffer: &mut Buffer, title: &str) {
     let theme = &view.theme;
-    let width = usize::from(place.width);
+    let width = usize::from(area.width);
     let across = theme.utf8_or_ascii("─", "-").repeat(width - 2);
     let blank = " ".repeat(width - 2);
-    let [side, top_left, top_right, bottom_left, bottom_right] = if theme.is_utf8() {
+    let [side, top_left, top_right, bottom_left, bottom_right] = if theme.can_show_utf8() {
         ["│", "┌", "┐", "└", "┘"]
     } else {
         ["|", "+", "+", "+", "+"]
     };
     let style = ratatui::style::Style::new();
-    for y in place.y..place.bottom() {
+    for y in area.y..area.bottom() {
         let line = match y {
-            y if y == place.y => format!("{top_left}{across}{top_right}"),
-            y if y + 1 == place.bottom() => format!("{bottom_left}{across}{bottom_right}"),
+            y if y == area.y => format!("{top_left}{across}{top_right}"),
+            y if y + 1 == area.bottom() => format!("{bottom_left}{across}{bottom_right}"),
             _ => format!("{side}{blank}{side}"),
         };
-        for x in place.x..place.right() {
+        for x in area.x..area.right() {
             buffer[(x, y)].reset();
         }
-        buffer.set_stringn(place.x, y, line, width, style);
+        buffer.set_stringn(area.x, y, line, width, style);
     }
     let title = theme.clip(&format!(" {title} "), width.saturating_sub(4));
     buffer.set_stringn(
-        place.x + 2,
-        place.y,
+        area.x + 2,
+        area.y,
         title,
         width,
         theme.style_for(Some(Paint::Strong)),
     );
 }
 
-fn help_lines(view: &View<'_>, width: usize) -> Vec<Line<'static>> {
-    let keys = bindings().map(|binding| binding.shown.width()).max().unwrap_or(0);
+fn help_lines(view: &DrawContext<'_>, width: usize) -> Vec<Line<'static>> {
+    let keys = all_key_bindings()
+        .map(|binding| binding.shown.width())
+        .max()
+        .unwrap_or(0);
     let room = width.saturating_sub(keys + 4).max(10);
     let mut lines = Vec::new();
-    for (task, bindings) in TASKS {
-        lines.push(Line::from(view.theme.span(task, Some(Paint::Good))));
+    for (task, bindings) in BINDINGS_BY_HELP_HEADING {
+        lines.push(Line::from(view.theme.escaped_span(task, Some(Paint::Good))));
         for binding in bindings {
             for (place, part) in textwrap::wrap(binding.does, room).into_iter().enumerate() {
                 let key = if place == 0 { binding.shown } else { "" };
@@ -153,13 +157,16 @@ fn help_lines(view: &View<'_>, width: usize) -> Vec<Line<'static>> {
 }
 
 /// An item of a list in a dialog.
-fn choice_line(view: &View<'_>, text: &str, is_at_cursor: bool) -> Line<'static> {
+fn dialog_list_item_line(view: &DrawContext<'_>, text: &str, is_at_cursor: bool) -> Line<'static> {
     let pointer = if is_at_cursor {
         view.theme.utf8_or_ascii("▸ ", "> ")
     } else {
         "  "
     };
-    let line = Line::from(vec![Span::raw(pointer), Span::raw(view.theme.printable(text))]);
+    let line = Line::from(vec![
+        Span::raw(pointer),
+        Span::raw(view.theme.mask_and_escape(text)),
+    ]);
     if is_at_cursor {
         line.patch_style(Modifier::REVERSED)
     } else {
@@ -167,14 +174,16 @@ fn choice_line(view: &View<'_>, text: &str, is_at_cursor: bool) -> Line<'static>
     }
 }
 
-fn what_if_lines(view: &View<'_>, cursor: usize, width: usize) -> Vec<Line<'static>> {
-    let marks = &view.state.marks;
+fn what_if_list_dialog_lines(view: &DrawContext<'_>, cursor: usize, width: usize) -> Vec<Line<'static>> {
+    let marks = &view.state.what_ifs;
     if marks.is_empty() {
         return vec![Line::from("none: w asks what if a row ran another minor")];
     }
     let list = marks.iter().enumerate();
     let mut lines: Vec<Line<'static>> = list
-        .map(|(place, mark)| choice_line(view, &format!("{} = {}", mark.what, mark.minor), place == cursor))
+        .map(|(place, mark)| {
+            dialog_list_item_line(view, &format!("{} = {}", mark.what, mark.minor), place == cursor)
+        })
         .collect();
     let mut page = PageWriter::new(view.theme, width);
     page.push_heading("the same as flags");
@@ -184,34 +193,38 @@ fn what_if_lines(view: &View<'_>, cursor: usize, width: usize) -> Vec<Line<'stat
     lines
 }
 
-fn export_format_choice_lines(view: &View<'_>, cursor: usize, is_hypothetical: bool) -> Vec<Line<'static>> {
+fn export_format_choice_lines(
+    view: &DrawContext<'_>,
+    cursor: usize,
+    exports_what_if_cluster: bool,
+) -> Vec<Line<'static>> {
     let list = Format::ALL.iter().enumerate();
-    let list = list.map(|(place, format)| choice_line(view, format.name(), place == cursor));
+    let list = list.map(|(place, format)| dialog_list_item_line(view, format.name(), place == cursor));
     let which = view.state.shows_hypothetical_cluster().then(|| {
         let text = format!(
             "Tab switches: {}",
-            describe_exported_cluster(view, is_hypothetical)
+            describe_exported_cluster(view, exports_what_if_cluster)
         );
-        Line::from(view.theme.span(&text, Some(Paint::Newer)))
+        Line::from(view.theme.escaped_span(&text, Some(Paint::Newer)))
     });
     which.into_iter().chain(list).collect()
 }
 
-/// Describes which cluster an export is about: today's, or that with the what-ifs and walked steps.
-fn describe_exported_cluster(view: &View<'_>, is_hypothetical: bool) -> String {
-    if is_hypothetical {
+/// Describes which cluster an export is about: the real one, or the one with the what-ifs and the previewed plan steps.
+fn describe_exported_cluster(view: &DrawContext<'_>, exports_what_if_cluster: bool) -> String {
+    if exports_what_if_cluster {
         format!(
             "the cluster as it would be {}",
-            super::head::what_if_condition(view.state)
+            super::head::describe_what_ifs_and_previewed_steps(view.state)
         )
     } else {
         "today's cluster".to_owned()
     }
 }
 
-fn describe_export(what: Export, view: &View<'_>) -> String {
-    match what {
-        Export::Report {
+fn describe_export(content: ExportContent, view: &DrawContext<'_>) -> String {
+    match content {
+        ExportContent::Report {
             format,
             is_hypothetical,
         } => {
@@ -220,9 +233,9 @@ fn describe_export(what: Export, view: &View<'_>) -> String {
                 describe_exported_cluster(view, is_hypothetical)
             )
         }
-        Export::Selected => format!(
+        ExportContent::SelectedNodeNames => format!(
             "the names of {}, for --rollout-file",
-            crate::render::sentences::count(view.state.selected.len(), "selected node")
+            crate::render::sentences::count_with_noun(view.state.selected.len(), "selected node")
         ),
     }
 }

@@ -12,7 +12,8 @@ use super::{Theme, command};
 use crate::render::terminal_style::Paint;
 
 const LABEL_WIDTH: usize = 10;
-/// The number of lines at the start of a command that show what it does, and to which pool.
+/// How many of a shell command's first lines should stay visible in the details pane while it cannot be scrolled. They
+/// show what the command does, and to which pool.
 const COMMAND_START_LINES: usize = 2;
 
 /// Builds the lines of a page from headings, fields and commands, wrapped at a width.
@@ -22,7 +23,8 @@ pub(super) struct PageWriter {
     pub(super) lines: Vec<Line<'static>>,
     /// The indexes of the lines that continue a wrapped text.
     continued: Vec<usize>,
-    /// The lines that check the variables of the main command, which follows them.
+    /// The range in `lines` of the shell's check that variables are set (`: "${NAME:?}" &&`), which precedes the command
+    /// that must stay visible in a short pane. `None` if the page has no such command.
     guard: Option<Range<usize>>,
 }
 
@@ -55,10 +57,11 @@ impl PageWriter {
         }
     }
 
-    /// Adds the command that [`Self::into_preview_lines`] keeps in view. If it `only_waits`, the text above it is the work and is
-    /// never cut.
-    pub(super) fn push_main_command(&mut self, shell_command: &str, only_waits: bool) {
-        if only_waits {
+    /// Adds the shell command that must stay visible in a pane that is too short for the page (see
+    /// [`Self::into_lines_keeping_command_visible`]). If the command only waits, the text above it describes the actual
+    /// work, and so is never cut.
+    pub(super) fn push_command_to_keep_visible(&mut self, shell_command: &str, is_wait_only_command: bool) {
+        if is_wait_only_command {
             self.continued.clear();
         }
         let guard = shell_command
@@ -72,9 +75,10 @@ impl PageWriter {
         self.push_command(rest);
     }
 
-    /// The lines for a pane that does not scroll. If the main command would begin too far down, its guard is left out,
-    /// and then the texts above it are cut, the last one first.
-    pub(super) fn into_preview_lines(mut self, height: usize) -> Vec<Line<'static>> {
+    /// The lines for a preview pane that does not scroll. If the command of [`Self::push_command_to_keep_visible`]
+    /// would begin too far down, its check of shell variables is left out, and then the wrapped texts above it are
+    /// shortened, the last one first.
+    pub(super) fn into_lines_keeping_command_visible(mut self, height: usize) -> Vec<Line<'static>> {
         // The last line of the pane counts the rest.
         let latest = height.saturating_sub(COMMAND_START_LINES + 1);
         let Some(guard) = self.guard.filter(|guard| guard.end > latest) else {
@@ -93,24 +97,24 @@ impl PageWriter {
         self.lines
     }
 
-    /// Adds a command as it is typed, on one or several lines.
+    /// Adds a shell command, wrapped at the page's width so that it can still be pasted into a shell.
     pub(super) fn push_command(&mut self, shell_command: &str) {
         // The block's own line breaks were made for another width, so they are removed.
         let parts: Vec<&str> = shell_command.split(" \\\n").map(str::trim_start).collect();
         for line in parts.join(" ").lines() {
-            let rows = command::wrap_command(&self.theme.printable(line), self.width);
+            let rows = command::wrap_command(&self.theme.mask_and_escape(line), self.width);
             self.lines.extend(rows.into_iter().map(Line::from));
         }
     }
 
     fn push_wrapped(&mut self, label: &str, text: &str, paint: Option<Paint>) {
-        let label = self.theme.printable(label);
+        let label = self.theme.mask_and_escape(label);
         let indent = label.chars().count();
         let room = self.width.saturating_sub(indent).max(10);
         let options = textwrap::Options::new(room)
             .word_separator(textwrap::WordSeparator::AsciiSpace)
             .word_splitter(textwrap::WordSplitter::NoHyphenation);
-        let plain = self.theme.printable(text);
+        let plain = self.theme.mask_and_escape(text);
         // A long URL gets a whole row. Only one that is wider than the pane needs a second.
         let mut lines = Vec::new();
         for line in textwrap::wrap(&plain, options.clone().break_words(!plain.contains("https://"))) {
@@ -140,7 +144,7 @@ impl PageWriter {
     }
 }
 
-/// Lines, and how far they are scrolled.
+/// Lines of text to draw, such as details or a dialog, and how far they are scrolled.
 pub(super) struct Page {
     lines: Vec<Line<'static>>,
     scroll: usize,
@@ -149,15 +153,15 @@ pub(super) struct Page {
 }
 
 impl Page {
-    pub(super) fn new(lines: Vec<Line<'static>>, scroll: usize) -> Self {
+    pub(super) fn new(lines: Vec<Line<'static>>, first_visible_line: usize) -> Self {
         Self {
             lines,
-            scroll,
+            scroll: first_visible_line,
             hint: "",
         }
     }
 
-    pub(super) fn with_hint(self, hint: &'static str) -> Self {
+    pub(super) fn with_overflow_hint(self, hint: &'static str) -> Self {
         Self { hint, ..self }
     }
 

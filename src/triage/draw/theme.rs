@@ -6,7 +6,7 @@ use ratatui::style::{Color, Modifier, Style};
 use ratatui::text::Span;
 use unicode_width::{UnicodeWidthChar as _, UnicodeWidthStr as _};
 
-use crate::collect::masking::Masker;
+use crate::collect::masking::SecretMasker;
 use crate::render;
 use crate::render::terminal_style::{Paint, TerminalStyle};
 use crate::report::CellState;
@@ -17,7 +17,7 @@ pub struct Theme {
     color: bool,
     utf8: bool,
     text: TerminalStyle,
-    masker: Option<&'static RwLock<Masker>>,
+    masker: Option<&'static RwLock<SecretMasker>>,
 }
 
 impl Theme {
@@ -37,22 +37,23 @@ impl Theme {
 
     /// This theme, but masking these credentials in every text.
     #[must_use]
-    pub(crate) fn with_credential_masker(self, masker: &'static RwLock<Masker>) -> Self {
+    pub(crate) fn with_credential_masker(self, masker: &'static RwLock<SecretMasker>) -> Self {
         Self {
             masker: Some(masker),
             ..self
         }
     }
 
-    /// `text`, escaped and with only those characters that can be shown.
-    pub(super) fn printable(&self, text: &str) -> String {
+    /// `text` as it is safe to draw: with credentials masked, control characters escaped, and only characters that the
+    /// terminal can show.
+    pub(super) fn mask_and_escape(&self, text: &str) -> String {
         match self.masker {
             Some(masker) => {
                 let masker = masker.read().unwrap_or_else(PoisonError::into_inner);
                 let masked = masker.mask_report(text.as_bytes().to_vec());
-                self.text.plain(&String::from_utf8_lossy(&masked))
+                self.text.escape_for_terminal(&String::from_utf8_lossy(&masked))
             }
-            None => self.text.plain(text),
+            None => self.text.escape_for_terminal(text),
         }
     }
 
@@ -61,7 +62,7 @@ impl Theme {
         if self.utf8 { utf8 } else { ascii }
     }
 
-    pub(super) const fn is_utf8(&self) -> bool {
+    pub(super) const fn can_show_utf8(&self) -> bool {
         self.utf8
     }
 
@@ -83,28 +84,29 @@ impl Theme {
         self.style_for(Some(Paint::Faint))
     }
 
-    /// Escapes a text and adds its colour.
-    pub(super) fn span(&self, text: &str, paint: Option<Paint>) -> Span<'static> {
-        Span::styled(self.printable(text), self.style_for(paint))
+    /// A span with this colour, and with `text` made safe to draw: credentials are masked and control characters escaped.
+    pub(super) fn escaped_span(&self, text: &str, paint: Option<Paint>) -> Span<'static> {
+        Span::styled(self.mask_and_escape(text), self.style_for(paint))
     }
 
-    pub(super) fn symbol_for_state(&self, state: CellState) -> &'static str {
-        self.text.mark(state)
+    pub(super) fn symbol_for_skew_state(&self, state: CellState) -> &'static str {
+        self.text.skew_state_symbol_or_word(state)
     }
 
-    /// `text`, escaped and broken at this width as the table does it.
+    /// `text`, made safe to draw and wrapped at this width in the same way as in `-o table`.
     pub(super) fn escape_and_wrap(&self, text: &str, width: usize) -> String {
         let mut style = self.text;
         style.width = Some(width);
-        style.wrapped(&self.printable(text), 0, 2)
+        style.wrap_to_terminal_width(&self.mask_and_escape(text), 0, 2)
     }
 
-    /// Shortens a text to this width, with dots at the end. A number is left out whole, since its start is another number.
+    /// Shortens a text to this width, with dots at the end. A number is never cut in the middle, because its first digits
+    /// would read as another number.
     pub(super) fn clip(&self, text: &str, width: usize) -> String {
         if text.width() <= width {
             return text.to_owned();
         }
-        let dots = self.text.dots();
+        let dots = self.text.ellipsis();
         let room = width.saturating_sub(dots.width());
         let mut clipped = String::new();
         let mut used = 0;

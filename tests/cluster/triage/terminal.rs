@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use kubectl_skew::triage::{Session, Theme};
+use kubectl_skew::triage::{TerminalSession, Theme};
 use tempfile::TempDir;
 
 use crate::support::process;
@@ -74,7 +74,7 @@ fn child_that_panics() {
         #[expect(clippy::exit, reason = "only the hook may restore the terminal")]
         std::process::exit(7);
     }));
-    let mut session = Session::start(Theme::new(true, true)).unwrap();
+    let mut session = TerminalSession::start(Theme::new(true, true)).unwrap();
     session.show(&mut open(demo(), Some("1.37"), (80, 24))).unwrap();
     panic!("while the session has the terminal");
 }

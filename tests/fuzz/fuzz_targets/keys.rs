@@ -21,13 +21,13 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     app.resize(area.width, area.height);
     for key in keys.iter().take(40) {
         match key {
-            0..30 => drop(app.press(KEYS[usize::from(key % 10)].into())),
+            0..30 => drop(app.handle_key_press(KEYS[usize::from(key % 10)].into())),
             30 => app.update(Update::Changed(demo(), std::time::Instant::now())),
-            _ => drop(app.press(Char(char::from(*key)).into())),
+            _ => drop(app.handle_key_press(Char(char::from(*key)).into())),
         }
     }
     let mut buffer = Buffer::empty(area);
-    app.show(&Theme::new(true, rows % 2 == 0), &mut buffer);
+    app.render(&Theme::new(true, rows % 2 == 0), &mut buffer);
     assert!(
         !buffer
             .content()

@@ -5,13 +5,13 @@
 use kubectl_skew::collect::wire::event::{Change, EventReader, Object};
 use kubectl_skew::collect::wire::proto::list::{ListReader, Part};
 use kubectl_skew::collect::wire::table::TableReader;
-use kubectl_skew::collect::wire::{SeenPod, json, proto};
-use kubectl_skew::inventory::labels::Wanted;
+use kubectl_skew::collect::wire::{DecodedPod, json, proto};
+use kubectl_skew::inventory::labels::WantedMetadataKeys;
 use kubectl_skew::inventory::observed::{Listing, Observed};
 
 libfuzzer_sys::fuzz_target!(|body: &[u8]| {
     assert_eq!(table(body, 61), table(body, usize::MAX));
-    let wanted = &Wanted::default();
+    let wanted = &WantedMetadataKeys::default();
     let (mut nodes, mut pods, mut leases) = (Vec::new(), Vec::new(), Vec::new());
     for object in objects(body) {
         let (node, pod, lease) = match object {
@@ -27,7 +27,7 @@ libfuzzer_sys::fuzz_target!(|body: &[u8]| {
             ),
         };
         nodes.extend(node);
-        pods.extend(pod.ok().and_then(SeenPod::kept));
+        pods.extend(pod.ok().and_then(DecodedPod::kept));
         leases.extend(lease.ok().flatten());
     }
     let _ = (proto::refusal(body), json::refusal(body));

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use kubectl_skew::collect::dump::{DumpRequest, DumpSource, Input, observe};
-use kubectl_skew::inventory::labels::Wanted;
+use kubectl_skew::inventory::labels::WantedMetadataKeys;
 use kubectl_skew::inventory::observed::Observed;
 use kubectl_skew::report::{Mode, Source};
 use kubectl_skew::{Judgement, Options, Snapshot, judge};
@@ -121,7 +121,7 @@ pub(crate) fn observed(folder: &Path, case: &Case, ask: &Ask) -> Result<(Observe
     let request = DumpRequest {
         inputs: files.into_iter().map(Input::Path).collect(),
         hosted: ask.namespace.clone(),
-        wanted: Wanted::default(),
+        wanted: WantedMetadataKeys::default(),
         server_version: case.server_version.clone(),
     };
     observe(&request).map_err(|error| error.to_string())

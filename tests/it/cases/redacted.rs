@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use kubectl_skew::collect::dump::{DumpRequest, Input, observe};
 use kubectl_skew::collect::save::save;
 use kubectl_skew::inventory::component::Component;
-use kubectl_skew::inventory::labels::Wanted;
+use kubectl_skew::inventory::labels::WantedMetadataKeys;
 use kubectl_skew::inventory::observed::{Meta, Observed};
 use kubectl_skew::report::Report;
 
@@ -199,7 +199,7 @@ fn every_case_is_the_same_without_its_names() {
                     bytes: Box::leak(bytes.into_boxed_slice()),
                 }],
                 hosted: ask.namespace.as_ref().map(|_| "namespace-1".to_owned()),
-                wanted: Wanted::default(),
+                wanted: WantedMetadataKeys::default(),
                 server_version: None,
             });
             let (again, source) = again.unwrap_or_else(|error| panic!("{id}: {error}"));

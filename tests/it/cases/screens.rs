@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use std::path::Path;
 
 use kubectl_skew::collect::dump::{DumpRequest, Input, observe};
-use kubectl_skew::inventory::labels::Wanted;
+use kubectl_skew::inventory::labels::WantedMetadataKeys;
 use kubectl_skew::inventory::observed::{
     Listing, Meta, Observed, ObservedContainer, ObservedNode, ObservedPod,
 };
@@ -51,7 +51,7 @@ fn read_dump(inputs: Vec<Input>, server_version: Option<&str>) -> Observed {
     let request = DumpRequest {
         inputs,
         hosted: None,
-        wanted: Wanted::default(),
+        wanted: WantedMetadataKeys::default(),
         server_version: server_version.map(str::to_owned),
     };
     observe(&request).unwrap().0

@@ -3,7 +3,7 @@
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-use kubectl_skew::collect::cap::Cap;
+use kubectl_skew::collect::cap::ObjectCountCap;
 use kubectl_skew::collect::dump::{DumpError, DumpRequest, Input, observe_from};
 
 use super::support::*;
@@ -35,7 +35,12 @@ fn packed_input_is_refused_only_if_it_yields_little() {
             inputs: vec![Input::Stdin],
             ..request(&[])
         };
-        observe_from(&request, Box::new(packed.as_slice()), 1 << 20, Cap::default())
+        observe_from(
+            &request,
+            Box::new(packed.as_slice()),
+            1 << 20,
+            ObjectCountCap::default(),
+        )
     };
     let padding = " ".repeat(10_000);
     let (observed, _) = read(nodes(400).replace("\"spec\":", &format!("\"spec\":{padding}"))).unwrap();

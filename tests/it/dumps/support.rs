@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use kubectl_skew::collect::dump::{DumpError, DumpRequest, DumpSource, Input, observe};
 use kubectl_skew::inventory::gap::{Gap, GapReason};
-use kubectl_skew::inventory::labels::Wanted;
+use kubectl_skew::inventory::labels::WantedMetadataKeys;
 use kubectl_skew::inventory::observed::{Listing, Observed};
 use kubectl_skew::render::sentences::gap_reason;
 
@@ -40,7 +40,7 @@ pub(crate) fn request(texts: &[&[u8]]) -> DumpRequest {
             })
             .collect(),
         hosted: None,
-        wanted: Wanted::new([]),
+        wanted: WantedMetadataKeys::new([]),
         server_version: None,
     }
 }

@@ -20,9 +20,9 @@ use std::thread;
 
 use kubectl_skew::collect::connect::Console;
 use kubectl_skew::collect::connect::{ConnectError, ConnectErrorKind, ConnectOptions, Connection};
-use kubectl_skew::collect::live::{LiveRequest, observe};
+use kubectl_skew::collect::live::{ClusterReadRequest, observe};
 use kubectl_skew::inventory::gap::{Gap, GapReason};
-use kubectl_skew::inventory::labels::Wanted;
+use kubectl_skew::inventory::labels::WantedMetadataKeys;
 use kubectl_skew::inventory::observed::{Listing, Observed};
 use kubectl_skew::inventory::read_gap::{ReadGap, Resource};
 
@@ -78,11 +78,11 @@ fn read_with(
         ..ConnectOptions::default()
     };
     let connection = Connection::open_with(&options, console)?;
-    let request = LiveRequest {
+    let request = ClusterReadRequest {
         check_drains: false,
         hosted: None,
         chunk_size,
-        wanted: Wanted::default(),
+        wanted: WantedMetadataKeys::default(),
         kubectl_version: Some("v1.37.0".to_owned()),
         server_version: None,
     };

@@ -3,7 +3,7 @@
 
 use kubectl_skew::collect::dump::{DumpRequest, Input, observe};
 use kubectl_skew::collect::save::save;
-use kubectl_skew::inventory::labels::Wanted;
+use kubectl_skew::inventory::labels::WantedMetadataKeys;
 
 use super::read;
 use crate::support::fake_apiserver::{Encoding, Place, Reply, Server, cluster, json_status, proto_status};
@@ -75,7 +75,7 @@ fn nothing_that_a_server_said_survives() {
                     bytes,
                 }],
                 hosted: None,
-                wanted: Wanted::default(),
+                wanted: WantedMetadataKeys::default(),
                 server_version: None,
             })
             .unwrap_or_else(|error| panic!("{name} of {refused:?}: {error}"));

@@ -2,7 +2,7 @@
 
 use kubectl_skew::inventory::platform::Platform;
 use kubectl_skew::inventory::pool::PoolSource;
-use kubectl_skew::inventory::{Inventory, Node, Unread};
+use kubectl_skew::inventory::{Inventory, Node, UnreadVersionEffect};
 use kubectl_skew::plan::PlanOptions;
 use kubectl_skew::plan::steps::{GoingBack, Plan};
 use kubectl_skew::policy::skew_policy::Policy;
@@ -108,7 +108,7 @@ fn a_lagging_machine_is_rolled_with_the_workers_of_its_pool_and_then_moves_with_
 #[test]
 fn a_machine_that_may_lag_is_rolled_with_its_pool_once_a_hop_has_passed_it() {
     let mut unsure = with_static(in_pool("b", 33), 33);
-    (unsure.proxies[0].version, unsure.proxies[0].unread) = (None, Some(Unread::Optional));
+    (unsure.proxies[0].version, unsure.proxies[0].unread) = (None, Some(UnreadVersionEffect::Optional));
     let nodes = vec![
         machine(33, in_pool("a", 30)),
         machine(33, unsure),

@@ -5,9 +5,9 @@ use std::assert_matches;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
-use kubectl_skew::inventory::{Binding, BindingKind};
-use kubectl_skew::inventory::{Instance, Inventory, Node, ProxyUnit, Unread};
-use kubectl_skew::plan::steps::{Cause, GoingBack, Held, Plan, StepNote};
+use kubectl_skew::inventory::{ApiserverBinding, BindingKind};
+use kubectl_skew::inventory::{Instance, Inventory, Node, ProxyUpgradeUnit, UnreadVersionEffect};
+use kubectl_skew::plan::steps::{GoingBack, ObstacleCause, Plan, StepNote, StuckReason};
 use kubectl_skew::plan::{PlanOptions, rollback, walk};
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::{policy_file, rules};
@@ -28,7 +28,7 @@ pub(crate) fn on(platform: Platform, inventory: Inventory) -> Inventory {
 
 /// A machine of Cluster API with a kube-apiserver at that minor.
 pub(crate) fn machine(apiserver: u16, node: Node) -> Node {
-    let binding = Binding {
+    let binding = ApiserverBinding {
         kind: BindingKind::ClusterApiMachine,
         apiserver: Some(m(apiserver)),
     };
@@ -71,8 +71,8 @@ fn a_manager_that_may_not_lag_at_all_is_the_obstacle() {
     );
     assert_matches!(
         made.obstacle.unwrap().cause,
-        Cause::TooOld {
-            held: Held::Raised,
+        ObstacleCause::TooOld {
+            held: StuckReason::Raised,
             ..
         }
     );
@@ -80,8 +80,11 @@ fn a_manager_that_may_not_lag_at_all_is_the_obstacle() {
 
 #[test]
 fn what_is_unread_or_not_judged_has_no_step() {
-    let mut inventory = cluster(34, vec![with_unread_proxy("a", 33, Unread::Required)]);
-    inventory.stray_proxies = with_unread_proxy("gone", 33, Unread::Optional).proxies;
+    let mut inventory = cluster(
+        34,
+        vec![with_unread_proxy("a", 33, UnreadVersionEffect::Required)],
+    );
+    inventory.stray_proxies = with_unread_proxy("gone", 33, UnreadVersionEffect::Optional).proxies;
     let cloud = Instance {
         judged: false,
         ..instance(Component::CloudControllerManager, "c", 20)
@@ -131,7 +134,7 @@ fn a_platform_moves_only_its_daemon_set_and_not_with_the_emulation() {
     assert_eq!(moved(&inventory), [0, 1], "only the hop moves it");
     inventory.instances[0] = instance(Component::KubeApiserver, "a", 34);
     assert_eq!(moved(&inventory), [1, 1]);
-    inventory.nodes[0].proxies[0].unit = ProxyUnit::Workload(Owner::new("ReplicaSet", "kube-proxy"));
+    inventory.nodes[0].proxies[0].unit = ProxyUpgradeUnit::Workload(Owner::new("ReplicaSet", "kube-proxy"));
     assert_eq!(moved(&inventory), [0, 0]);
 }
 
@@ -147,8 +150,8 @@ fn machines_below_1_33_may_meet_an_older_apiserver() {
 
 #[test]
 fn a_machine_that_lags_or_may_lag_does_not_move_in_the_hop() {
-    let mut unsure = with_unread_proxy("a", 34, Unread::Optional);
-    unsure.proxies[0].unit = ProxyUnit::Static;
+    let mut unsure = with_unread_proxy("a", 34, UnreadVersionEffect::Optional);
+    unsure.proxies[0].unit = ProxyUpgradeUnit::Static;
     let inventory = cluster(34, vec![machine(34, unsure), machine(34, node("b", 33))]);
     assert_eq!(summary(&upstream(&inventory, 35)), ["hop 1.34 → 1.35"]);
     assert_eq!(
@@ -163,8 +166,8 @@ fn the_obstacle_on_a_machine_is_its_daemon_set_and_not_its_static_pod() {
     let made = upstream(&cluster(34, vec![bound, with_daemon_set("b", 34, 35)]), 35);
     assert_matches!(
         made.obstacle.unwrap().cause,
-        Cause::TooOld {
-            held: Held::NewerPod { .. },
+        ObstacleCause::TooOld {
+            held: StuckReason::NewerPod { .. },
             ..
         }
     );
@@ -236,8 +239,8 @@ fn a_daemon_set_that_cannot_go_back_is_the_obstacle() {
     assert_eq!(obstacle.rule, Some(&rules::rollback::KUBE_PROXY));
     assert_matches!(
         obstacle.cause,
-        Cause::TooNew {
-            held: Held::NoStep,
+        ObstacleCause::TooNew {
+            held: StuckReason::NoStep,
             ..
         }
     );
@@ -261,7 +264,7 @@ fn one_node_needs_the_update_that_another_forbids() {
     let mut forbids = with_daemon_set("b", 32, 32);
     forbids
         .proxies
-        .extend(with_unread_proxy("b", 32, Unread::Required).proxies);
+        .extend(with_unread_proxy("b", 32, UnreadVersionEffect::Required).proxies);
     let inventory = cluster(
         34,
         vec![
@@ -311,7 +314,7 @@ fn the_obstacle_is_the_node_that_cannot_move_and_not_one_that_could() {
     let mut stuck = with_daemon_set("b", 31, 34);
     stuck
         .proxies
-        .extend(with_unread_proxy("b", 31, Unread::Required).proxies);
+        .extend(with_unread_proxy("b", 31, UnreadVersionEffect::Required).proxies);
     let made = upstream(&cluster(34, vec![with_daemon_set("a", 31, 34), stuck]), 35);
     assert_eq!(made.obstacle.unwrap().object.as_deref(), Some("b"));
 }
@@ -328,8 +331,8 @@ fn a_manager_cannot_go_back_while_the_apiservers_are_two_minors_apart() {
     assert_eq!(obstacle.object.as_deref(), Some("s"));
     assert_matches!(
         obstacle.cause,
-        Cause::TooNew {
-            held: Held::NoStep,
+        ObstacleCause::TooNew {
+            held: StuckReason::NoStep,
             ..
         }
     );
@@ -352,8 +355,8 @@ fn a_kubelet_that_may_not_lag_at_all_is_not_called_newer() {
     );
     assert_matches!(
         made.obstacle.unwrap().cause,
-        Cause::TooOld {
-            held: Held::NoStep,
+        ObstacleCause::TooOld {
+            held: StuckReason::NoStep,
             ..
         }
     );
@@ -407,11 +410,11 @@ fn minors_at_the_edge_of_the_tables_are_judged_like_others() {
 #[test]
 fn a_limit_that_is_stricter_at_the_older_minor_holds_a_rollback() {
     let bound = machine(34, with_daemon_set("a", 34, 31));
-    let too_old = |component| Cause::TooOld {
+    let too_old = |component| ObstacleCause::TooOld {
         component,
         minor: m(31),
         newest: m(33),
-        held: Held::Rollback,
+        held: StuckReason::Rollback,
     };
     for (limit, node, cause) in [
         ("kubelet", node("a", 31), too_old(Component::Kubelet)),
@@ -423,7 +426,7 @@ fn a_limit_that_is_stricter_at_the_older_minor_holds_a_rollback() {
         (
             "kube-proxy, reference: kubelet",
             bound,
-            Cause::NoOrder { newest: m(33) },
+            ObstacleCause::NoOrder { newest: m(33) },
         ),
     ] {
         let file = format!("name: a\nlimits: [{{component: {limit}, older: 1, serverTo: '1.33'}}]\n");

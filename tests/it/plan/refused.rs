@@ -3,11 +3,11 @@
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::platform::Platform;
 use kubectl_skew::inventory::pool::PoolSource;
-use kubectl_skew::inventory::{Inventory, Unread};
+use kubectl_skew::inventory::{Inventory, UnreadVersionEffect};
 use kubectl_skew::plan::PlanOptions;
-use kubectl_skew::plan::check::{Broken, check, check_rollback};
+use kubectl_skew::plan::check::{InvalidPlan, check, check_rollback};
 use kubectl_skew::plan::names::Names;
-use kubectl_skew::plan::steps::{Cause, Plan, Reason, Step, StepKind};
+use kubectl_skew::plan::steps::{ObstacleCause, Plan, Reason, Step, StepKind};
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::{policy_file, rules};
 
@@ -39,8 +39,8 @@ fn names(names: &str) -> Names {
 
 /// A cluster at 1.34 in which a node, a DaemonSet and a scheduler must move, and a machine moves in the hop.
 fn mixed(minor: u16, scheduler: u16) -> Inventory {
-    let mut unread = with_unread_proxy("d", 33, Unread::Required);
-    unread.proxies[0].unit = kubectl_skew::inventory::ProxyUnit::Static;
+    let mut unread = with_unread_proxy("d", 33, UnreadVersionEffect::Required);
+    unread.proxies[0].unit = kubectl_skew::inventory::ProxyUpgradeUnit::Static;
     let nodes = vec![
         node("a", minor),
         with_daemon_set("b", 33, minor),
@@ -54,16 +54,16 @@ fn mixed(minor: u16, scheduler: u16) -> Inventory {
     inventory
 }
 
-fn up(policy: &Policy, inventory: &Inventory, plan: &Plan) -> Result<(), Broken> {
+fn up(policy: &Policy, inventory: &Inventory, plan: &Plan) -> Result<(), InvalidPlan> {
     check(inventory, policy, m(35), &PlanOptions::default(), plan)
 }
 
-fn down(policy: &Policy, inventory: &Inventory, plan: &Plan) -> Result<(), Broken> {
+fn down(policy: &Policy, inventory: &Inventory, plan: &Plan) -> Result<(), InvalidPlan> {
     check_rollback(inventory, policy, m(33), plan)
 }
 
 #[track_caller]
-fn says(checked: Result<(), Broken>, text: &str) {
+fn says(checked: Result<(), InvalidPlan>, text: &str) {
     let said = checked.expect_err(text).to_string();
     assert!(said.contains(text), "{text:?} is not in {said:?}");
 }
@@ -89,7 +89,8 @@ fn every_wrong_field_of_every_kind_of_step_is_refused() {
                     inventory,
                     &changed(&plan, |plan| change(&mut plan.steps[index])),
                 );
-                let is_found = matches!(checked, Err(Broken::Impossible { step, .. }) if step == index + 1);
+                let is_found =
+                    matches!(checked, Err(InvalidPlan::Impossible { step, .. }) if step == index + 1);
                 assert!(is_found, "{what} of {step:?}: {checked:?}");
             }
         }
@@ -253,7 +254,7 @@ fn no_policy_file_leads_to_a_plan_that_is_refused() {
         let made = planned(&case, is_back);
         let cause = made.obstacle().map(|obstacle| &obstacle.cause);
         assert!(
-            !matches!(cause, Some(Cause::Refused { .. })),
+            !matches!(cause, Some(ObstacleCause::Refused { .. })),
             "case {seed}: {cause:?}\n{file}{case:?}"
         );
     }

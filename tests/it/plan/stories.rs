@@ -5,9 +5,12 @@ use kubectl_skew::inventory::gap::{Gap, GapReason};
 use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::read_gap::{ReadFault, ReadGap, Resource};
 use kubectl_skew::inventory::version::Minor;
-use kubectl_skew::inventory::{Inventory, KubeProxy, Kubelet, Node, ProxyUnit, Unread, VirtualNode};
+use kubectl_skew::inventory::{
+    Inventory, KubeProxy, Kubelet, Node, ProxyUpgradeUnit, UnreadVersionEffect, VirtualNode,
+};
 use kubectl_skew::plan::steps::{
-    Cause, Held, NoPlan, Plan, Planned, Reason, Remaining, StepKind, StepNote, Way,
+    NoPlan, ObstacleCause, Plan, PlanOutcome, PlanStrategy, Reason, Remaining, StepKind, StepNote,
+    StuckReason,
 };
 use kubectl_skew::plan::{PlanOptions, check};
 use kubectl_skew::policy::platforms::{self, PolicyChoice};
@@ -76,11 +79,11 @@ fn a_plan_gives_the_windows_and_node_upgrades_of_the_other_plans() {
         prices.collect::<Vec<_>>(),
         [
             // Node a goes to 1.34 before the first hop.
-            (Way::Least, 1, 1),
+            (PlanStrategy::Least, 1, 1),
             // Node a goes to 1.32 and to 1.33 in that window.
-            (Way::NodeStepOne, 1, 2),
+            (PlanStrategy::NodeStepOne, 1, 2),
             // Node a goes to 1.34, and both nodes to 1.36 after the last hop.
-            (Way::FinishNodes, 2, 3),
+            (PlanStrategy::FinishNodes, 2, 3),
         ]
     );
 }
@@ -368,7 +371,7 @@ fn what_could_not_be_read_is_not_planned_for() {
     assert_eq!(made.obstacle, None);
 }
 
-pub(crate) fn with_unread_proxy(name: &str, kubelet: u16, unread: Unread) -> Node {
+pub(crate) fn with_unread_proxy(name: &str, kubelet: u16, unread: UnreadVersionEffect) -> Node {
     let mut node = with_daemon_set(name, kubelet, 34);
     node.proxies[0].version = None;
     node.proxies[0].unread = Some(unread);
@@ -379,7 +382,10 @@ pub(crate) fn with_unread_proxy(name: &str, kubelet: u16, unread: Unread) -> Nod
 fn a_node_that_is_not_planned_for_and_would_be_stranded_is_the_obstacle() {
     let inventory = cluster(
         34,
-        vec![with_unread_proxy("b", 32, Unread::Required), node("a", 32)],
+        vec![
+            with_unread_proxy("b", 32, UnreadVersionEffect::Required),
+            node("a", 32),
+        ],
     );
     let made = upstream(&inventory, 37);
     assert_eq!(made.unplanned, ["b"]);
@@ -388,18 +394,21 @@ fn a_node_that_is_not_planned_for_and_would_be_stranded_is_the_obstacle() {
     assert_eq!(obstacle.hop, Some(m(36)));
     assert_eq!(obstacle.object.as_deref(), Some("b"));
     assert_eq!(obstacle.rule, Some(&rules::post_upgrade::KUBELET));
-    let too_old = Cause::TooOld {
+    let too_old = ObstacleCause::TooOld {
         component: Component::Kubelet,
         minor: m(32),
         newest: m(36),
-        held: Held::Unread,
+        held: StuckReason::Unread,
     };
     assert_eq!(obstacle.cause, too_old);
 }
 
 #[test]
 fn a_kube_proxy_of_the_platform_does_not_keep_its_node_out() {
-    let inventory = cluster(34, vec![with_unread_proxy("b", 31, Unread::Optional)]);
+    let inventory = cluster(
+        34,
+        vec![with_unread_proxy("b", 31, UnreadVersionEffect::Optional)],
+    );
     let made = upstream(&inventory, 35);
     assert_eq!(made.unplanned, Vec::<String>::new());
     assert_eq!(summary(&made), ["kubelets 1.31 → 1.34 [b]", "hop 1.34 → 1.35"]);
@@ -528,7 +537,7 @@ fn without_an_apiserver_version_there_is_no_plan() {
     let mut inventory = cluster(34, vec![node("a", 31)]);
     inventory.instances.clear();
     let made = plan(&inventory, &Policy::upstream(), m(35), &PlanOptions::default());
-    assert_eq!(made, Planned::None(NoPlan::NoServerVersion));
+    assert_eq!(made, PlanOutcome::None(NoPlan::NoServerVersion));
 }
 
 #[test]
@@ -549,7 +558,7 @@ fn without_nodes_or_pods_there_is_no_plan() {
             }),
         )];
         let made = plan(&inventory, &Policy::upstream(), m(35), &PlanOptions::default());
-        assert_eq!(made, Planned::None(why));
+        assert_eq!(made, PlanOutcome::None(why));
         inventory.gaps[0].required = false;
         upstream(&inventory, 35);
     }
@@ -571,7 +580,7 @@ fn a_kube_proxy_without_a_listed_node_moves_with_its_workload_or_stands_in_the_w
         summary(&upstream(&inventory, 35)),
         ["kubeProxy kube-proxy 1.31 → 1.34 [gone]", "hop 1.34 → 1.35"]
     );
-    inventory.stray_proxies[0].unit = ProxyUnit::Static;
+    inventory.stray_proxies[0].unit = ProxyUpgradeUnit::Static;
     let made = upstream(&inventory, 35);
     assert!(made.steps.is_empty());
     let obstacle = made.obstacle.expect("nothing moves it");
@@ -596,7 +605,7 @@ fn a_workload_is_not_rolled_back_under_its_newest_pod() {
 fn pods_whose_owner_a_trimmed_dump_leaves_out_belong_together_by_name() {
     let lone = |name: &str, pod: &str| Node {
         proxies: vec![KubeProxy {
-            unit: ProxyUnit::Lone,
+            unit: ProxyUpgradeUnit::Lone,
             ..kube_proxy(pod, name, 31, None)
         }],
         ..node(name, 34)
@@ -677,7 +686,7 @@ fn a_step_that_repeats_an_earlier_one_is_checked_too() {
 
 #[test]
 fn a_daemon_set_of_another_name_is_another_owner() {
-    let owner = |name: &str| ProxyUnit::Workload(Owner::new("DaemonSet", name));
+    let owner = |name: &str| ProxyUpgradeUnit::Workload(Owner::new("DaemonSet", name));
     let mut linux = with_daemon_set("linux", 34, 31);
     linux.proxies[0].unit = owner("kube-proxy");
     let mut windows = with_daemon_set("windows", 34, 33);

@@ -1,10 +1,10 @@
 //! Tests of the path: the verdict for each minor on the way, with the nodes as they are today.
 
 use kubectl_skew::inventory::component::Component;
-use kubectl_skew::inventory::{Binding, BindingKind};
-use kubectl_skew::inventory::{Inventory, KubeProxy, ProxyUnit};
+use kubectl_skew::inventory::{ApiserverBinding, BindingKind};
+use kubectl_skew::inventory::{Inventory, KubeProxy, ProxyUpgradeUnit};
 use kubectl_skew::plan::path::path;
-use kubectl_skew::plan::steps::{Cause, Obstacle};
+use kubectl_skew::plan::steps::{Obstacle, ObstacleCause};
 use kubectl_skew::policy::evaluate;
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::verdict::Verdict;
@@ -214,7 +214,7 @@ fn an_obstacle_blocks_its_hop_and_those_behind_it() {
         hop: Some(m(36)),
         object: Some("n".to_owned()),
         rule: None,
-        cause: Cause::NoOrder { newest: m(36) },
+        cause: ObstacleCause::NoOrder { newest: m(36) },
     };
     let none: [&[&str]; 3] = [&[], &[], &[]];
     assert_eq!(
@@ -243,8 +243,8 @@ fn a_bound_node_is_never_in_the_way() {
             with_proxy(node("server", "v1.33.1+k3s1"), "v1.33.1"),
         ],
     );
-    inventory.nodes[1].proxies[0].unit = ProxyUnit::Static;
-    inventory.nodes[1].binding = Some(Binding {
+    inventory.nodes[1].proxies[0].unit = ProxyUpgradeUnit::Static;
+    inventory.nodes[1].binding = Some(ApiserverBinding {
         kind: BindingKind::OneBinary,
         apiserver: Some(m(33)),
     });

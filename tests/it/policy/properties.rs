@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::read_gap::Resource;
-use kubectl_skew::inventory::{Inventory, Node, Unread, VirtualNode};
+use kubectl_skew::inventory::{Inventory, Node, UnreadVersionEffect, VirtualNode};
 use kubectl_skew::plan::path::path;
 use kubectl_skew::policy::evaluate;
 use kubectl_skew::policy::platforms::{self, PolicyChoice};
 use kubectl_skew::policy::question::{Question, Target};
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::verdict::Verdict;
-use kubectl_skew::report::{Expects, Report, ReportParts, assemble};
+use kubectl_skew::report::{ExpectedProgress, Report, ReportParts, assemble};
 use proptest::prelude::*;
 
 use crate::support::fixtures::{
@@ -43,15 +43,15 @@ fn read_text() -> impl Strategy<Value = String> {
 enum Proxy {
     None,
     Read(String),
-    Unread(Unread),
+    Unread(UnreadVersionEffect),
 }
 
 fn proxy() -> impl Strategy<Value = Proxy> {
     prop_oneof![
         2 => Just(Proxy::None),
         6 => read_text().prop_map(Proxy::Read),
-        1 => Just(Proxy::Unread(Unread::Optional)),
-        1 => Just(Proxy::Unread(Unread::Required)),
+        1 => Just(Proxy::Unread(UnreadVersionEffect::Optional)),
+        1 => Just(Proxy::Unread(UnreadVersionEffect::Required)),
     ]
 }
 
@@ -170,7 +170,7 @@ fn report(inventory: &Inventory, policy: &Policy, question: &Question) -> Report
         is_left: &|_| false,
         keys_failing_today: BTreeSet::new(),
         fail_on_skip: false,
-        expects: Expects::Move,
+        expects: ExpectedProgress::BeforeTarget,
         accepted: Vec::new(),
         source: source(),
         assumed: Vec::new(),
@@ -221,7 +221,7 @@ fn lose(inventory: &mut Inventory, loss: Loss) {
             }
         }
         Loss::OneProxy => {
-            let pod = unread_proxy("unlisted", Unread::Required);
+            let pod = unread_proxy("unlisted", UnreadVersionEffect::Required);
             inventory.stray_proxies.push(pod);
         }
         Loss::OneScheduler => {

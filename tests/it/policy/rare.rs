@@ -5,9 +5,9 @@ use std::assert_matches;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::gap::Gap;
 use kubectl_skew::inventory::read_gap::Resource;
-use kubectl_skew::inventory::{Binding, BindingKind};
-use kubectl_skew::inventory::{Instance, Inventory, Node, SetAside, Unread, WhySetAside};
-use kubectl_skew::plan::steps::{Cause, NoPlan, Obstacle, Planned};
+use kubectl_skew::inventory::{ApiserverBinding, BindingKind};
+use kubectl_skew::inventory::{Instance, Inventory, Node, SetAsidePod, UnreadVersionEffect, WhySetAside};
+use kubectl_skew::plan::steps::{NoPlan, Obstacle, ObstacleCause, PlanOutcome};
 use kubectl_skew::plan::{path, rollback};
 use kubectl_skew::policy::assessment::Assessment;
 use kubectl_skew::policy::assessment::Half;
@@ -25,7 +25,7 @@ fn judged(inventory: &Inventory, question: &Question) -> Assessment {
 }
 
 fn server(version: &str) -> Node {
-    let binding = Binding {
+    let binding = ApiserverBinding {
         kind: BindingKind::OneBinary,
         apiserver: Some(m(36)),
     };
@@ -105,7 +105,7 @@ fn an_obstacle_adds_nothing_to_a_hop_back_that_is_blocked_already() {
     let mut inventory = cluster("v1.36.0", vec![node("a", "v1.36.0"), server("v1.36.0")]);
     inventory.nodes[0]
         .proxies
-        .push(unread_proxy("a", Unread::Required));
+        .push(unread_proxy("a", UnreadVersionEffect::Required));
     let cloud = instance(Component::CloudControllerManager, "cp", "v1.0.0");
     inventory.instances.push(Instance {
         judged: false,
@@ -122,7 +122,7 @@ fn an_obstacle_adds_nothing_to_a_hop_back_that_is_blocked_already() {
         hop: None,
         object: None,
         rule: None,
-        cause: Cause::SearchStopped,
+        cause: ObstacleCause::SearchStopped,
     };
     assert_eq!(hops(None)[0].move_first, ["a"]);
     assert_eq!(hops(Some(&obstacle)), hops(None));
@@ -132,9 +132,9 @@ fn an_obstacle_adds_nothing_to_a_hop_back_that_is_blocked_already() {
 fn there_is_no_way_back_without_a_server_version_or_without_pods() {
     let mut inventory = Inventory::default();
     let planned = |inventory: &Inventory| rollback::plan(inventory, &Policy::upstream(), m(35));
-    assert_eq!(planned(&inventory), Planned::None(NoPlan::NoServerVersion));
+    assert_eq!(planned(&inventory), PlanOutcome::None(NoPlan::NoServerVersion));
     inventory.gaps.push(refused(Resource::Pods));
-    assert_eq!(planned(&inventory), Planned::None(NoPlan::PodsNotRead));
+    assert_eq!(planned(&inventory), PlanOutcome::None(NoPlan::PodsNotRead));
 }
 
 #[test]
@@ -270,7 +270,7 @@ fn a_kube_proxy_is_missing_even_where_all_others_have_failed() {
         "v1.36.0",
         ["a", "b", "c"].map(|name| node(name, "v1.36.0")).into(),
     );
-    inventory.set_aside.extend(["a", "b"].map(|node| SetAside {
+    inventory.set_aside.extend(["a", "b"].map(|node| SetAsidePod {
         component: Component::KubeProxy,
         pod: format!("kube-proxy-{node}"),
         node: Some(node.to_owned()),

@@ -4,7 +4,7 @@ use kubectl_skew::Judgement;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::gap::{Gap, GapReason};
 use kubectl_skew::inventory::observed::Connections;
-use kubectl_skew::inventory::{Inventory, KubeProxy, Node, Unread, VirtualNode};
+use kubectl_skew::inventory::{Inventory, KubeProxy, Node, UnreadVersionEffect, VirtualNode};
 use kubectl_skew::plan::PlanOptions;
 use kubectl_skew::policy::assessment::CellState::{self, AtLimit, Behind, Newer, NotJudged, Ok, Unknown};
 use kubectl_skew::policy::platforms::PolicyChoice;
@@ -158,10 +158,14 @@ fn an_unread_half_is_unknown_only_where_it_is_required() {
         with_proxy(node("mixed", "v1.36.0"), "v1.35.0"),
         with_proxy(node("worse", "v1.36.0"), "v1.32.0"),
     ];
-    nodes[1].proxies = vec![unread_proxy("optional", Unread::Optional)];
-    nodes[2].proxies = vec![unread_proxy("required", Unread::Required)];
-    nodes[3].proxies.push(unread_proxy("mixed", Unread::Optional));
-    nodes[4].proxies.push(unread_proxy("worse", Unread::Required));
+    nodes[1].proxies = vec![unread_proxy("optional", UnreadVersionEffect::Optional)];
+    nodes[2].proxies = vec![unread_proxy("required", UnreadVersionEffect::Required)];
+    nodes[3]
+        .proxies
+        .push(unread_proxy("mixed", UnreadVersionEffect::Optional));
+    nodes[4]
+        .proxies
+        .push(unread_proxy("worse", UnreadVersionEffect::Required));
     let report = report(&cluster("v1.36.0", nodes), "");
     let row = |name: &str| report.nodes.iter().find(|row| row.name == name).unwrap();
     assert_eq!(
@@ -274,7 +278,7 @@ fn findings_stand_heaviest_first_and_gaps_required_first() {
         let reason = GapReason::FewerApiservers {
             live,
             seen: 1,
-            counted: kubectl_skew::inventory::gap::Counted::Pods,
+            counted: kubectl_skew::inventory::gap::ApiserverCountSource::Pods,
         };
         Gap::new(required, reason)
     };

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
-use kubectl_skew::inventory::{Binding, BindingKind};
+use kubectl_skew::inventory::{ApiserverBinding, BindingKind};
 use kubectl_skew::inventory::{Inventory, Node};
 use kubectl_skew::plan::path::path;
 use kubectl_skew::policy::assessment::Assessment;
@@ -299,7 +299,7 @@ fn bound_nodes_are_not_named_and_stand_at_the_target_in_its_column() {
     for name in ["cp-1", "web-1"] {
         at(&mut inventory, name).kubelet.version = Some(version("v1.37.2"));
     }
-    at(&mut inventory, "cp-1").binding = Some(Binding {
+    at(&mut inventory, "cp-1").binding = Some(ApiserverBinding {
         kind: BindingKind::OneBinary,
         apiserver: Some(m(37)),
     });

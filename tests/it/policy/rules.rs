@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::read_gap::Resource;
-use kubectl_skew::inventory::{Inventory, KubeProxy, Node, SetAside, Unread, VirtualNode, WhySetAside};
+use kubectl_skew::inventory::{
+    Inventory, KubeProxy, Node, SetAsidePod, UnreadVersionEffect, VirtualNode, WhySetAside,
+};
 use kubectl_skew::policy::assessment::Assessment;
 use kubectl_skew::policy::evaluate;
 use kubectl_skew::policy::finding::Finding;
@@ -609,7 +611,7 @@ const CASES: &[Case] = &[
         change: |inventory| {
             let at = worker(inventory, "web-2");
             inventory.nodes[at].proxies.clear();
-            inventory.set_aside.push(SetAside {
+            inventory.set_aside.push(SetAsidePod {
                 component: Component::KubeProxy,
                 pod: "kube-system/kube-proxy-x".to_owned(),
                 node: Some("web-2".to_owned()),
@@ -648,7 +650,7 @@ const CASES: &[Case] = &[
         target: "1.37",
         change: |inventory| {
             let at = worker(inventory, "web-2");
-            inventory.nodes[at].proxies = vec![unread_proxy("web-2", Unread::Optional)];
+            inventory.nodes[at].proxies = vec![unread_proxy("web-2", UnreadVersionEffect::Optional)];
         },
         ..READY
     },
@@ -657,7 +659,7 @@ const CASES: &[Case] = &[
         target: "1.37",
         change: |inventory| {
             let at = worker(inventory, "web-2");
-            inventory.nodes[at].proxies = vec![unread_proxy("web-2", Unread::Required)];
+            inventory.nodes[at].proxies = vec![unread_proxy("web-2", UnreadVersionEffect::Required)];
         },
         verdict: Verdict::Unknown,
         in_policy: None,

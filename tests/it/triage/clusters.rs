@@ -1,15 +1,15 @@
 //! Tests of the list of many clusters.
 
 use kubectl_skew::report::fleet::{Fleet, FleetRow};
-use kubectl_skew::triage::{Ask, Clusters, Effect};
+use kubectl_skew::triage::{ClusterList, Effect, ReportRequest};
 
 use crate::support::objects::{control_plane_node, list};
 use crate::support::view::{mixed, press, read, report, seen};
 
-fn clusters() -> Clusters {
-    let ask = Ask {
+fn clusters() -> ClusterList {
+    let ask = ReportRequest {
         target: "1.37".parse().ok(),
-        ..Ask::default()
+        ..ReportRequest::default()
     };
     let report = report(mixed(), &ask).unwrap();
     let rows = [
@@ -23,7 +23,7 @@ fn clusters() -> Clusters {
         unjudged: (name == "down").then(|| "connection refused".to_owned()),
         report: report.clone(),
     });
-    Clusters::of(Fleet::new(rows.to_vec(), false), false)
+    ClusterList::of(Fleet::new(rows.to_vec(), false), false)
 }
 
 #[test]
@@ -50,9 +50,9 @@ fn enter_opens_the_row_under_the_cursor_if_it_was_judged() {
 
 #[test]
 fn a_ready_cluster_with_an_objection_comes_first_and_counts_as_a_problem() {
-    let ask = Ask {
+    let ask = ReportRequest {
         target: "1.36".parse().ok(),
-        ..Ask::default()
+        ..ReportRequest::default()
     };
     let rows = [("healthy", false), ("unwell", true)].map(|(name, is_down)| {
         let mut objects = control_plane_node("cp-1", "v1.35.6");
@@ -66,7 +66,7 @@ fn a_ready_cluster_with_an_objection_comes_first_and_counts_as_a_problem() {
             report: report(read(list(&objects).to_string().leak().as_bytes()), &ask).unwrap(),
         }
     });
-    let mut clusters = Clusters::of(Fleet::new(rows.to_vec(), false), false);
+    let mut clusters = ClusterList::of(Fleet::new(rows.to_vec(), false), false);
     assert_eq!(press(&mut clusters, &["Enter"]), Effect::Open(1));
     assert!(seen(&mut clusters, (80, 24)).contains("healthy"));
     press(&mut clusters, &["p"]);

@@ -148,7 +148,7 @@ fn no_name_and_no_key_gets_through() {
         for _ in 0..60 {
             let name = KEYS[dice.roll(KEYS.len())];
             trail.push(name);
-            app.press(key(name));
+            app.handle_key_press(key(name));
             if dice.roll(20) == 0 {
                 changed(&mut app, cluster(&mut dice));
             }

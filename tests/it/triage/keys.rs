@@ -311,12 +311,12 @@ fn characters_typed_with_alt_gr_count_and_shortcuts_type_nothing() {
     // This is how Windows reports AltGr.
     let alt_gr = |c| KeyEvent::new(KeyCode::Char(c), KeyModifiers::CONTROL | KeyModifiers::ALT);
     let mut app = open(mixed(), Some("1.37"), SIZE);
-    app.press(alt_gr('['));
+    app.handle_key_press(alt_gr('['));
     line(&seen(&mut app, SIZE), "target ◂ 1.36 ▸");
     for (keys, typed) in [(&["/"][..], "/\\ł@"), (&["Esc", "e", "Enter"], "skew.txt\\ł@")] {
         press(&mut app, keys);
         for c in ['\\', 'a', 'ł', '@'] {
-            app.press(alt_gr(c));
+            app.handle_key_press(alt_gr(c));
         }
         line(&seen(&mut app, SIZE), typed);
     }

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use std::process::Command;
 
 use kubectl_skew::inventory::Inventory;
-use kubectl_skew::triage::{App, Ask, Effect, Host as _, Start};
+use kubectl_skew::triage::{App, Effect, InitialState, ReportRequest, ViewBackend as _};
 
 use super::turns::{OLD, kubeadm, of_platform};
 use crate::runbook::clusters::{MANAGED, PROGRAMS, SELF_MANAGED};
@@ -88,15 +88,15 @@ fn pasted(inventories: impl IntoIterator<Item = Inventory>) -> String {
         for target in ["1.34.9", "1.35"] {
             let mut engine = Engine::on(inventory.clone());
             engine.options = engine.options.finish_nodes(true);
-            let start = Start {
+            let start = InitialState {
                 target: target.parse().ok(),
-                ..Start::default()
+                ..InitialState::default()
             };
-            let ask = Ask {
+            let ask = ReportRequest {
                 target: start.target.clone(),
-                ..Ask::default()
+                ..ReportRequest::default()
             };
-            let today = engine.judging()(&ask).unwrap();
+            let today = engine.report_function()(&ask).unwrap();
             let mut app = App::new(engine, start).unwrap();
             press(&mut app, &["3"]);
             for _ in (1..).map_while(|number| today.advice().step(number)) {

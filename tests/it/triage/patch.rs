@@ -1,7 +1,7 @@
 //! The view with a patch as its target.
 
 use kubectl_skew::inventory::Inventory;
-use kubectl_skew::triage::{App, Start};
+use kubectl_skew::triage::{App, InitialState};
 
 use super::keys::line;
 use super::pools::copied;
@@ -50,9 +50,9 @@ fn the_steps_of_a_patch_are_listed_with_their_commands_and_never_imagined() {
 fn a_pool_has_its_step_to_the_patch_and_its_command() {
     let mut engine = Engine::on(cluster());
     engine.options = engine.options.finish_nodes(true);
-    let start = Start {
+    let start = InitialState {
         target: "1.35.4-gke.100".parse().ok(),
-        ..Start::default()
+        ..InitialState::default()
     };
     let mut app = App::new(engine, start).unwrap();
     press(&mut app, &["Down"]);

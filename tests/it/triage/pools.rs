@@ -1,7 +1,7 @@
 //! The first screen answers without a key: which pool, why, and what to type.
 
 use crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
-use kubectl_skew::inventory::{Inventory, Unread};
+use kubectl_skew::inventory::{Inventory, UnreadVersionEffect};
 use kubectl_skew::triage::{Effect, FullScreen as _};
 
 use super::keys::line;
@@ -156,7 +156,7 @@ fn without_a_target_a_starting_kube_proxy_is_a_reason_too() {
     for (tag, is_named) in [("1.32", true), ("1.35", false)] {
         let mut inventory = eks(&[("gpu", "1.35")], tag);
         for proxy in inventory.nodes.iter_mut().flat_map(|node| &mut node.proxies) {
-            (proxy.starting, proxy.unread) = (proxy.version.take(), Some(Unread::Optional));
+            (proxy.starting, proxy.unread) = (proxy.version.take(), Some(UnreadVersionEffect::Optional));
         }
         let screen = seen(&mut open(inventory, None, SMALL), SMALL);
         assert_eq!(screen.contains("would be 4"), is_named, "{screen}");
@@ -233,7 +233,7 @@ fn ctrl_d_and_ctrl_u_move_by_half_a_page() {
     let mut app = open(mixed(), Some("1.37"), SMALL);
     press(&mut app, &["2"]);
     let mut after = |c| {
-        app.press(KeyEvent::new(KeyCode::Char(c), KeyModifiers::CONTROL));
+        app.handle_key_press(KeyEvent::new(KeyCode::Char(c), KeyModifiers::CONTROL));
         cursor(&seen(&mut app, SMALL)).to_owned()
     };
     let [first, half, back, whole] = ['u', 'd', 'u', 'f'].map(&mut after);

@@ -1,7 +1,7 @@
 //! `y` stops once before a command that may be out of turn.
 
 use kubectl_skew::inventory::Inventory;
-use kubectl_skew::triage::{App, Ask, Effect, Host as _, Start};
+use kubectl_skew::triage::{App, Effect, InitialState, ReportRequest, ViewBackend as _};
 use serde_json::json;
 
 use super::pools::copied;
@@ -35,11 +35,11 @@ pub(super) fn kubeadm(workers: &[Object]) -> Inventory {
 pub(super) fn at(place: &[&str], inventory: Inventory, assume: &[&str]) -> App<Engine> {
     let mut engine = Engine::on(inventory);
     engine.options = engine.options.finish_nodes(true);
-    let start = Start {
+    let start = InitialState {
         target: "1.35".parse().ok(),
         assume: assume.iter().map(|it| it.parse().unwrap()).collect(),
         size: SIZE,
-        ..Start::default()
+        ..InitialState::default()
     };
     let mut app = App::new(engine, start).unwrap();
     press(&mut app, place);
@@ -205,10 +205,10 @@ fn a_row_without_a_command_keeps_its_message() {
         for place in [keys, &[keys, &["i"]].concat()] {
             let mut engine = Engine::on(kubeadm(&[node("w-1", "v1.31.4").cordoned()]));
             engine.options = engine.options.finish_nodes(false);
-            let start = Start {
+            let start = InitialState {
                 target: "1.35".parse().ok(),
                 size: SIZE,
-                ..Start::default()
+                ..InitialState::default()
             };
             let mut app = App::new(engine, start).unwrap();
             assert_eq!(
@@ -239,17 +239,17 @@ fn in_every_row_a_first_y_copies_only_from_step_1_of_today() {
                 engine
             };
             let target = Some(target.parse().unwrap());
-            let ask = Ask {
+            let ask = ReportRequest {
                 target,
-                ..Ask::default()
+                ..ReportRequest::default()
             };
-            let today = engine().judging()(&ask).unwrap();
+            let today = engine().report_function()(&ask).unwrap();
             let steps: Vec<_> = (1..).map_while(|number| today.advice().step(number)).collect();
             let first = steps.first().map_or_default(|step| step.commands());
             for keys in [&[][..], &["."], &["3"], &["w", "Enter"], &["w", "Enter", "3"]] {
-                let start = Start {
+                let start = InitialState {
                     target: ask.target.clone(),
-                    ..Start::default()
+                    ..InitialState::default()
                 };
                 let mut app = App::new(engine(), start).unwrap();
                 press(&mut app, &[keys, &["Home"]].concat());

@@ -72,7 +72,7 @@ fn the_key_hints_return_some_time_after_a_stale_time_without_a_key() {
     let earlier = Instant::now().checked_sub(Duration::from_secs(31)).unwrap();
     app.update(Update::Changed(mixed(), earlier));
     assert!(seen(&mut app, SIZE).contains("forbidden"));
-    app.tick(earlier + Duration::from_secs(30));
+    app.set_current_time(earlier + Duration::from_secs(30));
     let screen = seen(&mut app, SIZE);
     assert!(
         screen.ends_with("? help  q quit") && !screen.contains("forbidden"),
@@ -111,8 +111,8 @@ fn a_cluster_without_updates_is_stale_until_the_next_one() {
     let [mut dump, mut live] = [(); 2].map(|()| open(mixed(), Some("1.37"), size));
     live.update(Update::Unchanged(Instant::now()));
     let later = Instant::now() + Duration::from_secs(30);
-    live.tick(later);
-    dump.tick(later + Duration::from_secs(3_600));
+    live.set_current_time(later);
+    dump.set_current_time(later + Duration::from_secs(3_600));
     let screen = seen(&mut live, size);
     assert!(
         screen.contains("a login may be waiting") && !screen.contains("  live"),
@@ -133,9 +133,9 @@ fn a_polled_cluster_may_be_silent_for_longer() {
         if is_polled {
             app.update(Update::Polling("the watch is forbidden".to_owned()));
         }
-        app.tick(before + Duration::from_secs(seconds - 1));
+        app.set_current_time(before + Duration::from_secs(seconds - 1));
         assert!(!seen(&mut app, SIZE).contains("STALE"));
-        app.tick(Instant::now() + Duration::from_secs(seconds));
+        app.set_current_time(Instant::now() + Duration::from_secs(seconds));
         assert!(seen(&mut app, SIZE).contains("STALE"));
     }
 }

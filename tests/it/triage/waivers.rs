@@ -1,7 +1,7 @@
 //! With `--accept`, the full screen marks what waivers cover, and nothing else.
 
 use kubectl_skew::Options;
-use kubectl_skew::triage::{App, Start};
+use kubectl_skew::triage::{App, InitialState};
 
 use crate::support::objects::{kube_proxy_image, list, node};
 use crate::support::view::{Engine, of_dump, press, seen};
@@ -28,10 +28,10 @@ fn details(kubelet: &str, image: &str, waiver: &str) -> String {
             .unwrap(),
         ..Engine::on(of_dump(format!("{version}\n{}", list(&items))))
     };
-    let start = Start {
+    let start = InitialState {
         target: Some("1.33".parse().unwrap()),
         size: SIZE,
-        ..Start::default()
+        ..InitialState::default()
     };
     let mut app = App::new(engine, start).unwrap();
     press(&mut app, &["i"]);

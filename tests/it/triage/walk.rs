@@ -3,7 +3,7 @@
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::version::Minor;
 use kubectl_skew::plan::walk;
-use kubectl_skew::triage::Ask;
+use kubectl_skew::triage::ReportRequest;
 
 use crate::support::view::{self, mixed};
 
@@ -12,9 +12,9 @@ fn after_each_step_what_it_moves_runs_its_minor() {
     let target = "1.37".parse().ok();
     let report = view::report(
         mixed(),
-        &Ask {
+        &ReportRequest {
             target,
-            ..Ask::default()
+            ..ReportRequest::default()
         },
     )
     .unwrap();
@@ -57,9 +57,9 @@ fn after_each_step_what_it_moves_runs_its_minor() {
     // At the end of the plan, only what it lists is out of policy.
     let end = view::report(
         mixed(),
-        &Ask {
+        &ReportRequest {
             done: &plan.steps,
-            ..Ask::default()
+            ..ReportRequest::default()
         },
     )
     .unwrap();

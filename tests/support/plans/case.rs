@@ -4,11 +4,11 @@ use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
 use kubectl_skew::inventory::pool::PoolSource;
 use kubectl_skew::inventory::version::Minor;
-use kubectl_skew::inventory::{Binding, BindingKind};
+use kubectl_skew::inventory::{ApiserverBinding, BindingKind};
 use kubectl_skew::inventory::{
-    Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUnit, Unread,
+    Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUpgradeUnit, UnreadVersionEffect,
 };
-use kubectl_skew::plan::steps::Planned;
+use kubectl_skew::plan::steps::PlanOutcome;
 use kubectl_skew::plan::{PlanOptions, rollback};
 use kubectl_skew::policy::platforms::{self, PolicyChoice};
 use kubectl_skew::policy::skew_policy::Policy;
@@ -180,7 +180,7 @@ impl Maker<'_> {
 
     fn node(&mut self, index: usize) -> Node {
         let (name, minor, pool) = (format!("n{index}"), self.minor(), self.dice.of(&["p", "q"]));
-        let binding = Binding {
+        let binding = ApiserverBinding {
             kind: self
                 .dice
                 .of(&[BindingKind::OneBinary, BindingKind::ClusterApiMachine]),
@@ -233,16 +233,16 @@ impl Maker<'_> {
             unit,
         );
         match self.dice.below(4 * self.rarity) {
-            0 => (proxy.version, proxy.unread) = (None, Some(Unread::Required)),
-            1 => (proxy.version, proxy.unread) = (None, Some(Unread::Optional)),
-            2 => proxy.unit = ProxyUnit::Lone,
+            0 => (proxy.version, proxy.unread) = (None, Some(UnreadVersionEffect::Required)),
+            1 => (proxy.version, proxy.unread) = (None, Some(UnreadVersionEffect::Optional)),
+            2 => proxy.unit = ProxyUpgradeUnit::Lone,
             _ => {}
         }
         proxy
     }
 }
 
-pub(crate) fn planned(case: &Case, is_back: bool) -> Planned {
+pub(crate) fn planned(case: &Case, is_back: bool) -> PlanOutcome {
     if is_back {
         rollback::plan(&case.inventory, &case.policy, case.target)
     } else {

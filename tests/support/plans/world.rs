@@ -7,8 +7,8 @@ use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
 use kubectl_skew::inventory::pool::PoolSource;
 use kubectl_skew::inventory::version::Minor;
-use kubectl_skew::inventory::{Binding, BindingKind};
-use kubectl_skew::inventory::{Inventory, KubeProxy, Kubelet, Node, Unread, Workload};
+use kubectl_skew::inventory::{ApiserverBinding, BindingKind};
+use kubectl_skew::inventory::{Inventory, KubeProxy, Kubelet, Node, UnreadVersionEffect, Workload};
 use kubectl_skew::plan::steps::{Plan, Reason, Step, StepKind};
 use kubectl_skew::plan::{PlanOptions, check};
 use kubectl_skew::policy::platforms::{self, PolicyChoice};
@@ -186,7 +186,7 @@ impl World {
             .collect();
         if node.is_unread {
             let mut unread = kube_proxy("kube-proxy-unread", &name(index), 0, None);
-            (unread.version, unread.unread) = (None, Some(Unread::Required));
+            (unread.version, unread.unread) = (None, Some(UnreadVersionEffect::Required));
             proxies.push(unread);
         }
         Node {
@@ -200,7 +200,7 @@ impl World {
             } else {
                 PoolSource::Label
             }),
-            binding: node.server.map(|own| Binding {
+            binding: node.server.map(|own| ApiserverBinding {
                 kind: BindingKind::OneBinary,
                 apiserver: Some(Minor::new(own)),
             }),

@@ -11,16 +11,17 @@ use std::task::{Context, Poll, Waker, ready};
 use hyper::rt::{Read, ReadBufCursor, Write};
 use hyper_util::client::legacy::connect::{Connected, Connection};
 
-/// Wraps a connection so that a TLS alert is not lost. A failure is always reported by a read, and an alert only after a
+/// Wraps a connection so that the TLS alert with which a server refuses the client certificate reaches the HTTP client.
+/// Writes to the closed socket seem to succeed, and the next read reports the failure. An alert is held back until a
 /// request was written.
-pub(crate) struct KeepAlert<S> {
+pub(crate) struct TlsAlertPreservingStream<S> {
     stream: S,
     has_request: bool,
     /// A TLS error that arrived before the first request, and the waker of the reader that waits for it.
     early_error: Option<(io::Error, Waker)>,
 }
 
-impl<S> KeepAlert<S> {
+impl<S> TlsAlertPreservingStream<S> {
     pub(crate) fn new(stream: S) -> Self {
         Self {
             stream,
@@ -36,8 +37,8 @@ fn is_tls_error(error: &io::Error) -> bool {
         .is_some_and(<dyn std::error::Error + Send + Sync>::is::<rustls::Error>)
 }
 
-/// Treats a write to a closed socket as successful. The read of the answer then fails at once, with the alert if there is
-/// one.
+/// Treats a write to a closed socket as successful. Reading the response then fails at once, with the server's TLS alert
+/// if it sent one.
 fn ignore_closed_socket<T>(written: io::Result<T>, value_if_closed: T) -> io::Result<T> {
     match written.as_ref().map_err(io::Error::kind) {
         Err(ErrorKind::BrokenPipe | ErrorKind::ConnectionReset | ErrorKind::ConnectionAborted) => {
@@ -47,7 +48,7 @@ fn ignore_closed_socket<T>(written: io::Result<T>, value_if_closed: T) -> io::Re
     }
 }
 
-impl<S: Read + Unpin> Read for KeepAlert<S> {
+impl<S: Read + Unpin> Read for TlsAlertPreservingStream<S> {
     fn poll_read(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
@@ -67,7 +68,7 @@ impl<S: Read + Unpin> Read for KeepAlert<S> {
     }
 }
 
-impl<S: Write + Unpin> Write for KeepAlert<S> {
+impl<S: Write + Unpin> Write for TlsAlertPreservingStream<S> {
     fn poll_write(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
@@ -92,7 +93,7 @@ impl<S: Write + Unpin> Write for KeepAlert<S> {
     }
 }
 
-impl<S: Connection> Connection for KeepAlert<S> {
+impl<S: Connection> Connection for TlsAlertPreservingStream<S> {
     fn connected(&self) -> Connected {
         self.stream.connected()
     }
@@ -157,7 +158,7 @@ mod tests {
 
     async fn error_of_request(is_readable: bool, alert: Option<AlertDescription>) -> String {
         let connector = tower::service_fn(move |_| {
-            std::future::ready(Ok::<_, io::Error>(KeepAlert::new(Closed {
+            std::future::ready(Ok::<_, io::Error>(TlsAlertPreservingStream::new(Closed {
                 is_readable,
                 alert,
                 reader: None,

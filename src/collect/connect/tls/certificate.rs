@@ -84,17 +84,17 @@ impl Certificate {
                 "a signature that is not of whole bytes",
             ));
         }
-        check_identifier(&tbs.subject_public_key_info().algorithm.oid)?;
-        check_identifier(&tbs.signature().oid)?;
-        check_distinguished_name(tbs.issuer())?;
-        check_distinguished_name(tbs.subject())?;
+        check_oid_size(&tbs.subject_public_key_info().algorithm.oid)?;
+        check_oid_size(&tbs.signature().oid)?;
+        check_distinguished_name_charset(tbs.issuer())?;
+        check_distinguished_name_charset(tbs.subject())?;
         let mut certificate = Self {
             der: CertificateDer::from(der.to_vec()),
             issuer: tbs.issuer().to_der()?,
             subject: tbs.subject().to_der()?,
             public_key: tbs.subject_public_key_info().to_der()?,
-            unsupported_key: validate_key_and_name_unsupported_type(tbs.subject_public_key_info())?,
-            unsupported_signature: name_of_unsupported_signature(tbs.signature().oid),
+            unsupported_key: validate_key_and_get_type_if_unsupported(tbs.subject_public_key_info())?,
+            unsupported_signature: algorithm_name_if_unsupported(tbs.signature().oid),
             alternative_names: Vec::new(),
             name_constraints: None,
             has_unknown_critical: false,
@@ -109,8 +109,11 @@ impl Certificate {
         Ok(certificate)
     }
 
-    fn read_extensions(&mut self, tbs: &TbsCertificateInner<GoLimits>) -> Result<(), CertificateError> {
-        let extensions = tbs.extensions().map_or_default(Vec::as_slice);
+    fn read_extensions(
+        &mut self,
+        signed_part: &TbsCertificateInner<GoLimits>,
+    ) -> Result<(), CertificateError> {
+        let extensions = signed_part.extensions().map_or_default(Vec::as_slice);
         if !self.is_version_3 && !extensions.is_empty() {
             return Err(CertificateError::malformed("extensions before version 3"));
         }
@@ -127,7 +130,7 @@ impl Certificate {
     }
 
     fn read_extension(&mut self, extension: &Extension) -> Result<(), CertificateError> {
-        check_identifier(&extension.extn_id)?;
+        check_oid_size(&extension.extn_id)?;
         let value = extension.extn_value.as_bytes();
         match extension.extn_id {
             rfc5280::ID_CE_KEY_USAGE => {
@@ -145,17 +148,17 @@ impl Certificate {
             }
             rfc5280::ID_CE_SUBJECT_ALT_NAME => {
                 self.alternative_names = SubjectAltName::from_der(value)?.0;
-                let knows_one = validate_names_and_has_supported_type(&self.alternative_names)?;
+                let knows_one = validate_sans_and_tell_if_go_supports_any(&self.alternative_names)?;
                 self.has_unknown_critical |= extension.critical && !knows_one;
             }
             rfc5280::ID_CE_NAME_CONSTRAINTS => {
                 let constraints = NameConstraints::from_der(value)?;
-                check_constraints(&constraints)?;
+                validate_name_constraints(&constraints)?;
                 self.name_constraints = Some(constraints);
             }
             rfc5280::ID_CE_EXT_KEY_USAGE => {
                 let uses = ExtendedKeyUsage::from_der(value)?;
-                uses.0.iter().try_for_each(check_identifier)?;
+                uses.0.iter().try_for_each(check_oid_size)?;
                 self.extended_key_usage = Some(uses);
             }
             rfc5280::ID_CE_SUBJECT_KEY_IDENTIFIER
@@ -204,8 +207,9 @@ impl Certificate {
         }
     }
 
-    /// Go's checks for every certificate of a chain, and for a server certificate that is itself trusted.
-    pub(super) fn check_for_server(&self, now: UnixTime) -> Result<(), CertificateError> {
+    /// Checks the validity period, the critical extensions and that the certificate may be used for servers. Go does so
+    /// for every certificate of a chain, and for a server certificate that is itself trusted.
+    pub(super) fn check_usable_in_server_chain(&self, now: UnixTime) -> Result<(), CertificateError> {
         self.check_validity_period(now)?;
         let uses = self.extended_key_usage.as_ref().map_or(&[][..], |uses| &uses.0);
         let is_server = |it| [rfc5280::ID_KP_SERVER_AUTH, rfc5280::ANY_EXTENDED_KEY_USAGE].contains(it);
@@ -218,13 +222,14 @@ impl Certificate {
         }
     }
 
-    /// Go's checks for a certificate that signed another one, with `authorities_below` authorities between it and the server.
+    /// Checks by Go's rules that this certificate may sign others, with `intermediates_below` CAs between it and the
+    /// server's certificate.
     pub(super) fn check_as_authority(
         &self,
-        authorities_below: usize,
+        intermediates_below: usize,
         now: UnixTime,
     ) -> Result<(), CertificateError> {
-        self.check_for_server(now)?;
+        self.check_usable_in_server_chain(now)?;
         let (is_authority, longest) = match &self.basic_constraints {
             Some(constraints) => (constraints.ca, constraints.path_len_constraint),
             // Versions 1 and 2 have no such field.
@@ -238,7 +243,7 @@ impl Certificate {
             Err(CertificateError::NotAnAuthority)
         } else if !may_sign {
             Err(CertificateError::MayNotSign)
-        } else if longest.is_some_and(|longest| authorities_below > usize::from(longest)) {
+        } else if longest.is_some_and(|longest| intermediates_below > usize::from(longest)) {
             Err(CertificateError::PathLength)
         } else if self
             .name_constraints
@@ -253,7 +258,7 @@ impl Certificate {
 
     /// Fails if the certificate has policy mappings or constraints, which are not checked here. Go applies them for every
     /// certificate of a chain except the trusted one.
-    pub(super) fn check_policies(&self) -> Result<(), CertificateError> {
+    pub(super) fn reject_policy_extensions(&self) -> Result<(), CertificateError> {
         if self.has_policy_rules {
             Err(CertificateError::PolicyRules)
         } else {
@@ -273,7 +278,7 @@ fn unix_seconds(time: Time) -> u64 {
     time.to_unix_duration().as_secs()
 }
 
-fn name_of_unsupported_signature(algorithm: ObjectIdentifier) -> Option<&'static str> {
+fn algorithm_name_if_unsupported(algorithm: ObjectIdentifier) -> Option<&'static str> {
     const ECDSA_SHA_1: ObjectIdentifier = ObjectIdentifier::new_unwrap("1.2.840.10045.4.1");
     match algorithm {
         rfc5912::SHA_1_WITH_RSA_ENCRYPTION | ECDSA_SHA_1 => Some("SHA-1"),
@@ -283,7 +288,7 @@ fn name_of_unsupported_signature(algorithm: ObjectIdentifier) -> Option<&'static
 }
 
 /// Checks that each string of a distinguished name has only the characters that its ASN.1 type allows.
-fn check_distinguished_name(name: &Name) -> Result<(), CertificateError> {
+fn check_distinguished_name_charset(name: &Name) -> Result<(), CertificateError> {
     let is_good = |tag: Tag, bytes: &[u8]| match tag {
         Tag::PrintableString => bytes
             .iter()
@@ -304,7 +309,7 @@ fn check_distinguished_name(name: &Name) -> Result<(), CertificateError> {
         _ => false,
     };
     name.iter()
-        .try_for_each(|attribute| check_identifier(&attribute.oid))?;
+        .try_for_each(|attribute| check_oid_size(&attribute.oid))?;
     if name
         .iter()
         .all(|attribute| is_good(attribute.value.tag(), attribute.value.value()))
@@ -318,7 +323,7 @@ fn check_distinguished_name(name: &Name) -> Result<(), CertificateError> {
 }
 
 /// Checks that each part of an object identifier is small enough for Go to store.
-fn check_identifier(identifier: &ObjectIdentifier) -> Result<(), CertificateError> {
+fn check_oid_size(identifier: &ObjectIdentifier) -> Result<(), CertificateError> {
     let value = |part: &[u8]| {
         part.iter()
             .fold(0_u64, |value, byte| value << 7 | u64::from(byte & 0x7f))
@@ -339,7 +344,7 @@ fn is_valid_ucs2_character(pair: [u8; 2]) -> bool {
 }
 
 /// Validates the subject alternative names whose type Go supports, and returns whether there is such a name.
-fn validate_names_and_has_supported_type(names: &[GeneralName]) -> Result<bool, CertificateError> {
+fn validate_sans_and_tell_if_go_supports_any(names: &[GeneralName]) -> Result<bool, CertificateError> {
     let mut knows_one = false;
     for name in names {
         knows_one |= match name {
@@ -349,7 +354,7 @@ fn validate_names_and_has_supported_type(names: &[GeneralName]) -> Result<bool, 
             GeneralName::IpAddress(bytes) => {
                 return Err(CertificateError::AddressLength(bytes.as_bytes().len()));
             }
-            GeneralName::UniformResourceIdentifier(uri) if is_plain_uri(uri.as_str()) => true,
+            GeneralName::UniformResourceIdentifier(uri) if is_uri_surely_accepted_by_go(uri.as_str()) => true,
             GeneralName::UniformResourceIdentifier(_) => return Err(CertificateError::Uri),
             _ => false,
         };
@@ -358,7 +363,7 @@ fn validate_names_and_has_supported_type(names: &[GeneralName]) -> Result<bool, 
 }
 
 /// The names that the certificate is valid for, for messages.
-pub(super) fn displayed_host_names(names: &[GeneralName]) -> Vec<String> {
+pub(super) fn host_names_for_message(names: &[GeneralName]) -> Vec<String> {
     let shown = |name: &GeneralName| match name {
         GeneralName::DnsName(name) if name.as_str().parse::<IpAddr>().is_ok() => {
             Some(format!("{} as a host name", name.as_str()))
@@ -370,10 +375,11 @@ pub(super) fn displayed_host_names(names: &[GeneralName]) -> Vec<String> {
     names.iter().filter_map(shown).collect()
 }
 
-/// Whether one of these names has a type or a form that is not compared with name constraints here.
-pub(super) fn has_name_not_checked_by_constraints(names: &[GeneralName]) -> bool {
+/// Whether a subject alternative name is an email address, a URI or an invalid domain, which this program cannot check
+/// against name constraints.
+pub(super) fn has_name_unsupported_by_name_constraints(names: &[GeneralName]) -> bool {
     names.iter().any(|name| match name {
-        GeneralName::DnsName(name) => !is_domain(name.as_str()),
+        GeneralName::DnsName(name) => !is_valid_domain_name(name.as_str()),
         GeneralName::Rfc822Name(_) | GeneralName::UniformResourceIdentifier(_) => true,
         _ => false,
     })
@@ -386,7 +392,7 @@ fn ip_from_bytes(bytes: &[u8]) -> Option<IpAddr> {
 }
 
 /// Whether a URI has a simple form that Go's parser is sure to accept. Go accepts other forms too.
-fn is_plain_uri(uri: &str) -> bool {
+fn is_uri_surely_accepted_by_go(uri: &str) -> bool {
     let Some((scheme, rest)) = uri.split_once(':') else {
         return false;
     };
@@ -396,7 +402,7 @@ fn is_plain_uri(uri: &str) -> bool {
             .all(|byte| byte.is_ascii_alphanumeric() || b"+-.".contains(&byte));
     let is_host = |authority: &str| {
         let (host, port) = authority.split_once(':').unwrap_or((authority, ""));
-        is_domain(host) && port.bytes().all(|byte| byte.is_ascii_digit())
+        is_valid_domain_name(host) && port.bytes().all(|byte| byte.is_ascii_digit())
     };
     let authority = rest
         .strip_prefix("//")
@@ -406,7 +412,7 @@ fn is_plain_uri(uri: &str) -> bool {
 }
 
 /// Whether a name is a domain whose labels are neither empty nor too long.
-fn is_domain(name: &str) -> bool {
+fn is_valid_domain_name(name: &str) -> bool {
     name.len() <= 253
         && name
             .split('.')
@@ -414,11 +420,11 @@ fn is_domain(name: &str) -> bool {
 }
 
 /// Checks that name constraints have at least one subtree, and that the base name of each is valid.
-fn check_constraints(constraints: &NameConstraints) -> Result<(), CertificateError> {
+fn validate_name_constraints(constraints: &NameConstraints) -> Result<(), CertificateError> {
     let is_good = |base: &GeneralName| match base {
         GeneralName::DnsName(name) => {
             let name = name.as_str();
-            name.is_empty() || is_domain(name.strip_prefix('.').unwrap_or(name))
+            name.is_empty() || is_valid_domain_name(name.strip_prefix('.').unwrap_or(name))
         }
         GeneralName::IpAddress(bytes) => {
             let (_, mask) = bytes.as_bytes().split_at(bytes.as_bytes().len() / 2);
@@ -427,7 +433,9 @@ fn check_constraints(constraints: &NameConstraints) -> Result<(), CertificateErr
         }
         _ => true,
     };
-    if subtree_bases(constraints).next().is_some() && subtree_bases(constraints).all(is_good) {
+    if permitted_and_excluded_names(constraints).next().is_some()
+        && permitted_and_excluded_names(constraints).all(is_good)
+    {
         Ok(())
     } else {
         Err(CertificateError::malformed(
@@ -436,13 +444,13 @@ fn check_constraints(constraints: &NameConstraints) -> Result<(), CertificateErr
     }
 }
 
-/// Whether there are name constraints of types that are not checked here.
+/// Whether a name constraint is for something else than DNS names or IP addresses, which this program cannot check.
 fn constrains_other_than_dns_or_ip(constraints: &NameConstraints) -> bool {
-    subtree_bases(constraints)
+    permitted_and_excluded_names(constraints)
         .any(|base| !matches!(base, GeneralName::DnsName(_) | GeneralName::IpAddress(_)))
 }
 
-fn subtree_bases(constraints: &NameConstraints) -> impl Iterator<Item = &GeneralName> {
+fn permitted_and_excluded_names(constraints: &NameConstraints) -> impl Iterator<Item = &GeneralName> {
     let subtrees = [&constraints.permitted_subtrees, &constraints.excluded_subtrees];
     subtrees
         .into_iter()
@@ -452,7 +460,7 @@ fn subtree_bases(constraints: &NameConstraints) -> impl Iterator<Item = &General
 }
 
 /// Validates a public key as Go does. Returns the type of the key if Go supports it and rustls does not.
-pub(super) fn validate_key_and_name_unsupported_type(
+pub(super) fn validate_key_and_get_type_if_unsupported(
     key: &SubjectPublicKeyInfo,
 ) -> Result<Option<&'static str>, CertificateError> {
     let unreadable = || CertificateError::malformed("an invalid public key");
@@ -463,7 +471,7 @@ pub(super) fn validate_key_and_name_unsupported_type(
             if !parameters.is_some_and(Any::is_null) {
                 return Err(unreadable());
             }
-            match rsa_bits(bytes)? {
+            match rsa_key_size_in_bits(bytes)? {
                 0 => Err(unreadable()),
                 1..2048 => Ok(Some("RSA with fewer than 2048 bits")),
                 2048..=8192 => Ok(None),
@@ -493,7 +501,7 @@ pub(super) fn validate_key_and_name_unsupported_type(
 }
 
 /// The size of an RSA key; 0 if its modulus or its exponent is 0.
-fn rsa_bits(key: &[u8]) -> Result<usize, CertificateError> {
+fn rsa_key_size_in_bits(key: &[u8]) -> Result<usize, CertificateError> {
     let mut reader = SliceReader::new(key)?;
     let (modulus, exponent) = reader.sequence(|parts| {
         Ok::<_, x509_cert::der::Error>((parts.decode::<UintRef<'_>>()?, parts.decode::<UintRef<'_>>()?))

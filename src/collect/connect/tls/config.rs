@@ -15,12 +15,12 @@ use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use super::certificate::Certificate;
 use super::crypto_provider;
 use super::error::{CertificateError, TlsError};
-use super::verifier::{Trusted, Verifier};
+use super::verifier::{TrustedCertificates, Verifier};
 use crate::collect::masking::SecretString;
 use crate::collect::small_file;
 
 /// How a server's certificate is verified.
-pub(crate) enum Trust<'a> {
+pub(crate) enum ServerTrust<'a> {
     /// Trusts the certificates from a kubeconfig, in PEM.
     Certificates(&'a [u8]),
     System,
@@ -28,13 +28,15 @@ pub(crate) enum Trust<'a> {
 }
 
 pub(crate) fn client_config(
-    trust: &Trust<'_>,
-    identity: Option<&Identity>,
+    trust: &ServerTrust<'_>,
+    identity: Option<&ClientIdentity>,
 ) -> Result<ClientConfig, TlsError> {
     let verifier = match trust {
-        Trust::Certificates(pem) => Verifier::Trusted(Trusted::new(parse_certificates(pem)?)),
-        Trust::System => system_verifier()?,
-        Trust::Everything => Verifier::Unverified,
+        ServerTrust::Certificates(pem) => {
+            Verifier::Trusted(TrustedCertificates::new(parse_certificates(pem)?))
+        }
+        ServerTrust::System => system_verifier()?,
+        ServerTrust::Everything => Verifier::Unverified,
     };
     let provider = Arc::new(crypto_provider());
     let config = ClientConfig::builder_with_provider(provider)
@@ -69,9 +71,9 @@ pub(super) fn parse_certificates(pem: &[u8]) -> Result<Vec<Certificate>, TlsErro
 }
 
 /// The decoded certificates of a CA bundle, which are the same in any order and with any line breaks.
-pub(crate) type Bundle = BTreeSet<Vec<u8>>;
+pub(crate) type CaBundle = BTreeSet<Vec<u8>>;
 
-pub(crate) fn decode_bundle(pem: &[u8]) -> Bundle {
+pub(crate) fn decode_bundle(pem: &[u8]) -> CaBundle {
     let decoded = CertificateDer::pem_slice_iter(pem).flatten();
     decoded.map(|der| der.to_vec()).collect()
 }
@@ -89,10 +91,10 @@ fn system_verifier() -> Result<Verifier, TlsError> {
         let why = found.errors.first().map(|error| format!(": {error}"));
         return Err(TlsError::NoSystemAuthority(why.unwrap_or_default()));
     }
-    Ok(Verifier::Trusted(Trusted::new(certificates)))
+    Ok(Verifier::Trusted(TrustedCertificates::new(certificates)))
 }
 
-/// The system's own verifier, as in Go.
+/// The certificate verifier of Windows or macOS, which Go uses there too.
 #[cfg(any(windows, target_vendor = "apple"))]
 fn system_verifier() -> Result<Verifier, TlsError> {
     let verifier = rustls_platform_verifier::Verifier::new(Arc::new(crypto_provider()));
@@ -104,19 +106,19 @@ const WHAT: &str = "the client certificate";
 
 /// The client's certificate and key.
 #[derive(Clone, Debug)]
-pub(crate) struct Identity {
+pub(crate) struct ClientIdentity {
     pub(crate) key: Arc<CertifiedKey>,
     pub(crate) certificate: Arc<Certificate>,
 }
 
-impl Identity {
-    pub(crate) fn new(certificate: &[u8], key: &SecretString) -> Result<Self, TlsError> {
-        let chain: Vec<_> = CertificateDer::pem_slice_iter(certificate)
+impl ClientIdentity {
+    pub(crate) fn new(certificate_pem: &[u8], key_pem: &SecretString) -> Result<Self, TlsError> {
+        let chain: Vec<_> = CertificateDer::pem_slice_iter(certificate_pem)
             .collect::<Result<_, _>>()
             .map_err(|_| TlsError::NoCertificate(WHAT))?;
         let own = chain.first().ok_or(TlsError::NoCertificate(WHAT))?;
         let own = Certificate::parse(own).map_err(|error| TlsError::Certificate(WHAT, error))?;
-        let key = PrivateKeyDer::from_pem_slice(key.expose().as_bytes()).map_err(|_| TlsError::NoKey)?;
+        let key = PrivateKeyDer::from_pem_slice(key_pem.expose().as_bytes()).map_err(|_| TlsError::NoKey)?;
         let key = crypto_provider()
             .key_provider
             .load_private_key(key)
@@ -132,18 +134,20 @@ impl Identity {
 }
 
 pub(crate) fn load_file_or_base64(
-    what: &'static str,
+    name_in_errors: &'static str,
     file: Option<&str>,
-    data: Option<&str>,
+    base64_data: Option<&str>,
 ) -> Result<Option<Vec<u8>>, TlsError> {
-    if let Some(data) = data {
+    if let Some(data) = base64_data {
         let compact: String = data.split_ascii_whitespace().collect();
-        let decoded = STANDARD.decode(compact).map_err(|_| TlsError::Base64(what))?;
+        let decoded = STANDARD
+            .decode(compact)
+            .map_err(|_| TlsError::Base64(name_in_errors))?;
         return Ok(Some(decoded));
     }
     file.map(|path| {
         small_file::read(path).map_err(|source| TlsError::Read {
-            what,
+            what: name_in_errors,
             path: PathBuf::from(path),
             source,
         })
@@ -165,7 +169,7 @@ mod tests {
             (params.self_signed(&key).unwrap().pem(), key.serialize_pem())
         };
         let checked = |certificate: &str, key: &str| {
-            Identity::new(certificate.as_bytes(), &SecretString::new(key)).map(drop)
+            ClientIdentity::new(certificate.as_bytes(), &SecretString::new(key)).map(drop)
         };
         let ((certificate, key), (_, other)) = (made(), made());
         checked(&certificate, &key).unwrap();

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use rustls::{AlertDescription, CertificateError as Refusal, OtherError};
 
-use crate::text::excerpt;
+use crate::text::short_escaped_excerpt;
 
 #[derive(Debug, thiserror::Error)]
 pub enum TlsError {
@@ -28,13 +28,13 @@ pub enum TlsError {
     NoSystemAuthority(String),
     #[error("TLS could not be set up: {0}")]
     Unusable(rustls::Error),
-    /// The key is not PEM, or it is encrypted.
+    /// The client key is not PEM, or it is encrypted.
     #[error("the client key holds no PEM private key, or an encrypted one")]
     NoKey,
-    /// AWS-LC does not support this type of key.
+    /// The crypto library, AWS-LC, does not support this type of client key.
     #[error("the client key is of a kind that this program cannot use, although kubectl may: {0}")]
     KeyKind(&'static str),
-    /// The key belongs to another certificate.
+    /// The client key does not belong to the client certificate.
     #[error("the client key does not belong to the client certificate")]
     KeyMismatch,
 }
@@ -65,12 +65,12 @@ pub enum HandshakeError {
     /// No trusted authority signed the server's certificate.
     #[error("the server's certificate is signed by an unknown authority")]
     UnknownAuthority,
-    /// The server's certificate is for other names, or for none.
+    /// The server's certificate is not valid for the server's name. Holds the names that it is valid for, if they are known.
     #[error("the server's certificate is not valid for the name or address in use{}", valid_names_suffix(.0.as_deref()))]
     Name(Option<Vec<String>>),
     #[error("the server's certificate {}{}", .0, suffix_on_whether_kubectl_accepts(.0))]
     Server(CertificateError),
-    /// An authority in the chain is rejected, the trusted one included.
+    /// A CA certificate in the server's chain, possibly the trusted root itself, is rejected for this reason.
     #[error("a CA above the server's certificate {}{}", .0, suffix_on_whether_kubectl_accepts(.0))]
     Authority(CertificateError),
     #[error("the server supports no TLS of version 1.2 or newer")]
@@ -89,11 +89,11 @@ pub enum HandshakeError {
 
 impl HandshakeError {
     /// Classifies an error of rustls.
-    pub(crate) fn of(error: &rustls::Error) -> Self {
+    pub(crate) fn from_rustls_error(error: &rustls::Error) -> Self {
         match error {
             rustls::Error::InvalidCertificate(refusal) => Self::from_certificate_refusal(refusal),
             rustls::Error::AlertReceived(alert) => Self::from_alert(*alert, error),
-            other => Self::Other(excerpt(&other.to_string())),
+            other => Self::Other(short_escaped_excerpt(&other.to_string())),
         }
     }
 
@@ -108,13 +108,13 @@ impl HandshakeError {
             Refusal::Other(other) => match other.0.downcast_ref::<Self>() {
                 Some(ours) => ours.clone(),
                 // The system's verifier has its own message, which rustls would print as a structure.
-                None => Self::Other(excerpt(&other.0.to_string())),
+                None => Self::Other(short_escaped_excerpt(&other.0.to_string())),
             },
-            _ => Self::Other(excerpt(&refusal.to_string())),
+            _ => Self::Other(short_escaped_excerpt(&refusal.to_string())),
         }
     }
 
-    /// Classifies an error of webpki, for the faults that the checks by Go's rules have not reported before.
+    /// Converts an error from webpki's verification of a certificate chain.
     pub(super) fn from_webpki_error(error: &webpki::Error) -> Self {
         use webpki::Error;
         match error {
@@ -129,7 +129,7 @@ impl HandshakeError {
             Error::PathLenConstraintViolated => Self::Authority(CertificateError::PathLength),
             Error::NameConstraintViolation => Self::Authority(CertificateError::NameConstraints),
             Error::UnsupportedCriticalExtension => Self::Authority(CertificateError::OtherCritical),
-            other => Self::Other(excerpt(&other.to_string())),
+            other => Self::Other(short_escaped_excerpt(&other.to_string())),
         }
     }
 
@@ -150,7 +150,7 @@ impl HandshakeError {
             }
             AlertDescription::HandshakeFailure => Self::NothingInCommon,
             AlertDescription::ProtocolVersion => Self::OldProtocol,
-            _ => Self::Other(excerpt(&error.to_string())),
+            _ => Self::Other(short_escaped_excerpt(&error.to_string())),
         }
     }
 
@@ -212,21 +212,26 @@ fn suffix_on_whether_kubectl_accepts(error: &CertificateError) -> &'static str {
     }
 }
 
-/// The end of an error message that lists the first names in a server's certificate.
+/// The last part of the error for a wrong server name: the first few names that the certificate is valid for.
 fn valid_names_suffix(names: Option<&[String]>) -> String {
     const SHOWN: usize = 8;
     match names {
         None => String::new(),
         Some([]) => "; it has no names".to_owned(),
         Some(names) => {
-            let shown: Vec<_> = names.iter().take(SHOWN).map(|name| excerpt(name)).collect();
+            let shown: Vec<_> = names
+                .iter()
+                .take(SHOWN)
+                .map(|name| short_escaped_excerpt(name))
+                .collect();
             let more = if names.len() > SHOWN { ", …" } else { "" };
             format!("; it is for {}{more}", shown.join(", "))
         }
     }
 }
 
-/// Why a certificate is rejected. The text follows words that name the certificate.
+/// Why a certificate is rejected. Each message completes a sentence that starts with a subject such as "the server's
+/// certificate".
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CertificateError {
     #[error("cannot be parsed: {0}")]
@@ -285,8 +290,8 @@ pub(crate) enum KubectlOutcome {
 }
 
 impl CertificateError {
-    pub(super) fn malformed(what: &str) -> Self {
-        Self::Malformed(what.to_owned())
+    pub(super) fn malformed(reason: &str) -> Self {
+        Self::Malformed(reason.to_owned())
     }
 
     pub(crate) fn outcome_in_kubectl(&self) -> KubectlOutcome {

@@ -10,8 +10,10 @@ mod config;
 mod error;
 mod verifier;
 
-pub(super) use alert::KeepAlert;
-pub(crate) use config::{Bundle, Identity, Trust, client_config, decode_bundle, load_file_or_base64};
+pub(super) use alert::TlsAlertPreservingStream;
+pub(crate) use config::{
+    CaBundle, ClientIdentity, ServerTrust, client_config, decode_bundle, load_file_or_base64,
+};
 #[cfg(test)]
 pub(crate) use error::CertificateError;
 pub(crate) use error::{HandshakeError, TlsError};

@@ -9,7 +9,7 @@ use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 
 use super::certificate::Certificate;
 use super::config::parse_certificates;
-use super::verifier::{Trusted, Verifier};
+use super::verifier::{TrustedCertificates, Verifier};
 use super::*;
 
 const NOW: UnixTime = UnixTime::since_unix_epoch(Duration::from_hours(500_000));
@@ -54,7 +54,9 @@ fn what_cannot_be_parsed_is_passed_over_and_named_where_it_is_alone() {
 #[test]
 fn a_server_may_have_a_certificate_that_is_trusted_itself_while_it_is_valid() {
     let asked = |pem: &str, name: &str, now| {
-        let trusted = Verifier::Trusted(Trusted::new(parse_certificates(pem.as_bytes()).unwrap()));
+        let trusted = Verifier::Trusted(TrustedCertificates::new(
+            parse_certificates(pem.as_bytes()).unwrap(),
+        ));
         let certificate = CertificateDer::from_pem_slice(pem.as_bytes()).unwrap();
         let name = ServerName::try_from(name.to_owned()).unwrap();
         trusted
@@ -70,7 +72,7 @@ fn a_server_may_have_a_certificate_that_is_trusted_itself_while_it_is_valid() {
     let later = UnixTime::since_unix_epoch(Duration::from_secs(1_900_000_000));
     let error = asked(&until_2030, "k.example", later).unwrap_err();
     assert_eq!(
-        HandshakeError::of(&error),
+        HandshakeError::from_rustls_error(&error),
         HandshakeError::Server(CertificateError::Expired)
     );
 }

@@ -14,15 +14,16 @@ use super::error::{CertificateError, HandshakeError};
 
 /// The trusted certificates: authorities, and pinned server certificates.
 #[derive(Debug)]
-pub(super) struct Trusted {
+pub(super) struct TrustedCertificates {
     /// The certificates that can be an authority. `anchors` has webpki's form of each, in the same order.
     authorities: Vec<Certificate>,
     anchors: Vec<TrustAnchor<'static>>,
-    /// The certificates that webpki does not accept as an authority.
+    /// The trusted certificates that webpki does not accept as a CA. Only a server that presents one of them is trusted by
+    /// it.
     others: Vec<Certificate>,
 }
 
-impl Trusted {
+impl TrustedCertificates {
     pub(super) fn new(certificates: impl IntoIterator<Item = Certificate>) -> Self {
         let mut trusted = Self {
             authorities: Vec::new(),
@@ -45,23 +46,24 @@ impl Trusted {
         self.authorities.iter().chain(&self.others)
     }
 
-    fn verify(
+    fn verify_server_certificate(
         &self,
-        (server, leaf): (&CertificateDer<'_>, &Certificate),
-        (sent, intermediates): (&[CertificateDer<'_>], &[Certificate]),
-        name: &ServerName<'_>,
+        (leaf_der, leaf): (&CertificateDer<'_>, &Certificate),
+        (intermediates_der, intermediates): (&[CertificateDer<'_>], &[Certificate]),
+        expected_server_name: &ServerName<'_>,
         now: UnixTime,
     ) -> Result<(), HandshakeError> {
-        leaf.check_for_server(now).map_err(HandshakeError::Server)?;
+        leaf.check_usable_in_server_chain(now)
+            .map_err(HandshakeError::Server)?;
         let parsed =
-            EndEntityCert::try_from(server).map_err(|error| HandshakeError::from_webpki_error(&error))?;
+            EndEntityCert::try_from(leaf_der).map_err(|error| HandshakeError::from_webpki_error(&error))?;
         // A server certificate that is itself trusted needs no authority.
         if !self.certificates().any(|trusted| trusted.der == leaf.der) {
-            self.verify_chain(&parsed, leaf, sent, intermediates, now)?;
+            self.verify_chain(&parsed, leaf, intermediates_der, intermediates, now)?;
         }
-        match parsed.verify_is_valid_for_subject_name(name) {
+        match parsed.verify_is_valid_for_subject_name(expected_server_name) {
             Err(webpki::Error::CertNotValidForName(_)) => Err(HandshakeError::Name(Some(
-                certificate::displayed_host_names(&leaf.alternative_names),
+                certificate::host_names_for_message(&leaf.alternative_names),
             ))),
             checked => checked.map_err(|error| HandshakeError::from_webpki_error(&error)),
         }
@@ -69,24 +71,25 @@ impl Trusted {
 
     fn verify_chain(
         &self,
-        parsed: &EndEntityCert<'_>,
+        webpki_leaf: &EndEntityCert<'_>,
         leaf: &Certificate,
-        sent: &[CertificateDer<'_>],
+        intermediates_der: &[CertificateDer<'_>],
         intermediates: &[Certificate],
         now: UnixTime,
     ) -> Result<(), HandshakeError> {
         let refused = RefCell::new(None);
         let check = |path: &VerifiedPath<'_>| {
-            self.check_path(path, leaf, intermediates, now).map_err(|why| {
-                refused.replace(Some(why));
-                webpki::Error::UnknownIssuer
-            })
+            self.check_chain_as_go_x509_does(path, leaf, intermediates, now)
+                .map_err(|why| {
+                    refused.replace(Some(why));
+                    webpki::Error::UnknownIssuer
+                })
         };
         let (algorithms, anchors) = (signature_algorithms().all, &self.anchors);
-        match parsed.verify_for_usage(
+        match webpki_leaf.verify_for_usage(
             algorithms,
             anchors,
-            sent,
+            intermediates_der,
             now,
             SkipKeyUsageCheck,
             None,
@@ -95,26 +98,26 @@ impl Trusted {
             Ok(_) => Ok(()),
             Err(error) => Err(refused
                 .into_inner()
-                .or_else(|| self.more_precise_error(&error, leaf, intermediates))
+                .or_else(|| self.refine_webpki_error(&error, leaf, intermediates))
                 .unwrap_or_else(|| HandshakeError::from_webpki_error(&error))),
         }
     }
 
-    /// Go's checks of a chain that webpki does not make.
-    fn check_path(
+    /// Applies to a certificate chain that webpki has accepted the further checks that Go's crypto/x509 makes.
+    fn check_chain_as_go_x509_does(
         &self,
         path: &VerifiedPath<'_>,
         leaf: &Certificate,
         intermediates: &[Certificate],
         now: UnixTime,
     ) -> Result<(), HandshakeError> {
-        leaf.check_policies().map_err(HandshakeError::Server)?;
+        leaf.reject_policy_extensions().map_err(HandshakeError::Server)?;
         let mut chain = vec![leaf];
         for used in path.intermediate_certificates() {
             let Some(authority) = intermediates.iter().find(|it| it.der == used.der()) else {
                 return Err(HandshakeError::UnknownAuthority);
             };
-            let checked = authority.check_policies();
+            let checked = authority.reject_policy_extensions();
             let checked = checked.and_then(|()| authority.check_as_authority(chain.len() - 1, now));
             checked.map_err(HandshakeError::Authority)?;
             chain.push(authority);
@@ -136,7 +139,7 @@ impl Trusted {
         if is_constrained
             && chain
                 .iter()
-                .any(|it| certificate::has_name_not_checked_by_constraints(&it.alternative_names))
+                .any(|it| certificate::has_name_unsupported_by_name_constraints(&it.alternative_names))
         {
             return Err(HandshakeError::Server(CertificateError::UnconstrainableNames));
         }
@@ -149,9 +152,9 @@ impl Trusted {
         Ok(())
     }
 
-    /// A more precise error than webpki's, if there is one: which algorithm or key is not supported, or that Go does not
-    /// support a critical extension either.
-    fn more_precise_error(
+    /// Replaces an error of webpki by a more precise one, if possible: one that names the unsupported algorithm or key, or
+    /// says that a critical extension is unknown to Go too.
+    fn refine_webpki_error(
         &self,
         error: &webpki::Error,
         leaf: &Certificate,
@@ -201,10 +204,10 @@ impl ExtendedKeyUsageValidator for SkipKeyUsageCheck {
     }
 }
 
-/// Verifies servers by trusted certificates or by the system.
+/// How the API server's certificate is verified: against given certificates, by the operating system, or not at all.
 #[derive(Debug)]
 pub(super) enum Verifier {
-    Trusted(Trusted),
+    Trusted(TrustedCertificates),
     #[cfg(any(windows, target_vendor = "apple"))]
     System(rustls_platform_verifier::Verifier),
     /// Accepts every server whose certificates Go can parse.
@@ -228,7 +231,9 @@ impl ServerCertVerifier for Verifier {
             .collect::<Result<Vec<_>, _>>();
         let intermediates = parsed.map_err(HandshakeError::Authority)?;
         match self {
-            Self::Trusted(trusted) => trusted.verify((server, &leaf), (sent, &intermediates), name, now)?,
+            Self::Trusted(trusted) => {
+                trusted.verify_server_certificate((server, &leaf), (sent, &intermediates), name, now)?;
+            }
             #[cfg(any(windows, target_vendor = "apple"))]
             #[expect(clippy::used_underscore_binding, reason = "only this verifier reads it")]
             Self::System(system) => {
@@ -249,7 +254,7 @@ impl ServerCertVerifier for Verifier {
             return Ok(HandshakeSignatureValid::assertion());
         }
         verify_tls12_signature(message, server, signature, &signature_algorithms())
-            .map_err(|error| explain_signature_error(error, server))
+            .map_err(|error| replace_error_if_key_unsupported(error, server))
     }
 
     fn verify_tls13_signature(
@@ -262,7 +267,7 @@ impl ServerCertVerifier for Verifier {
             return Ok(HandshakeSignatureValid::assertion());
         }
         verify_tls13_signature(message, server, signature, &signature_algorithms())
-            .map_err(|error| explain_signature_error(error, server))
+            .map_err(|error| replace_error_if_key_unsupported(error, server))
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
@@ -275,8 +280,11 @@ fn signature_algorithms() -> WebPkiSupportedAlgorithms {
 }
 
 /// The error for a failed handshake signature. It names the type of the server's key if rustls does not support it.
-fn explain_signature_error(error: Error, server: &CertificateDer<'_>) -> Error {
-    match Certificate::parse(server).ok().and_then(|it| it.unsupported_key) {
+fn replace_error_if_key_unsupported(error: Error, server_certificate: &CertificateDer<'_>) -> Error {
+    match Certificate::parse(server_certificate)
+        .ok()
+        .and_then(|it| it.unsupported_key)
+    {
         Some(kind) => HandshakeError::Server(CertificateError::Key(kind)).into(),
         None => error,
     }

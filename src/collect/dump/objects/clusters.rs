@@ -4,73 +4,75 @@
 use std::collections::{BTreeMap, HashMap};
 use std::hash::{BuildHasher, RandomState};
 
-use crate::collect::dump::error::{At, DumpError, Escaped};
+use crate::collect::dump::error::{DumpError, Escaped, InputPosition};
 use crate::inventory::observed::VersionAnswer;
 use crate::inventory::version::{Minor, Version};
 
 /// must-gather writes objects without a namespace to this directory.
 const CLUSTER_SCOPED: &str = "cluster-scoped-resources";
-/// At most this many must-gather directories and uids are compared. An input with more is rejected earlier.
+/// At most this many must-gather directories, and uids of kube-system, are compared to detect two clusters in one input.
 const MAX_COMPARED: usize = 64;
 
-/// What the input shows of the cluster's identity.
+/// Detects input from two clusters, by the uids of kube-system and by the Nodes that must-gather directories share.
 #[derive(Default)]
-pub(super) struct Clusters {
+pub(super) struct MixedClusterDetector {
     /// The uids of the kube-system namespace, and the first place of each.
-    uids: BTreeMap<String, At>,
-    /// Directories that contain `cluster-scoped-resources`, in the order of their first Node.
-    roots: Vec<Root>,
-    /// The index in `roots` of the first directory with each Node, by the hash of the Node's name.
+    uids: BTreeMap<String, InputPosition>,
+    /// The must-gather directories, which contain `cluster-scoped-resources`, in the order in which their first Node
+    /// was read.
+    roots: Vec<MustGatherDirectory>,
+    /// For the hash of each Node's name, the index in `roots` of the first must-gather directory that has this Node.
     nodes: HashMap<u64, usize>,
     hashes: RandomState,
 }
 
-struct Root {
+struct MustGatherDirectory {
     path: String,
-    /// The index in `Clusters::roots` of an earlier directory of the same cluster, or else this directory's own index.
+    /// The index in `MixedClusterDetector::roots` of an earlier directory of the same cluster, or else this directory's
+    /// own index.
     same_as: usize,
 }
 
-impl Clusters {
+impl MixedClusterDetector {
     /// Adds a uid of the kube-system namespace.
-    pub(super) fn add_kube_system_uid(&mut self, uid: String, at: At) {
+    pub(super) fn add_kube_system_uid(&mut self, uid: String, at: InputPosition) {
         if self.uids.len() < MAX_COMPARED {
             self.uids.entry(uid).or_insert(at);
         }
     }
 
     /// Records the must-gather directory of a Node's file. Directories that share a Node belong to one cluster.
-    pub(super) fn add_node(&mut self, name: &str, file: &str) {
-        let Some(root) = must_gather_root(file) else {
+    pub(super) fn record_must_gather_of_node(&mut self, node_name: &str, file_path: &str) {
+        let Some(root) = must_gather_directory_of(file_path) else {
             return;
         };
         let index = match self.roots.iter().position(|known| known.path == root) {
             Some(index) => index,
             None if self.roots.len() == MAX_COMPARED => return,
             None => {
-                self.roots.push(Root {
+                self.roots.push(MustGatherDirectory {
                     path: root.to_owned(),
                     same_as: self.roots.len(),
                 });
                 self.roots.len() - 1
             }
         };
-        let first = *self.nodes.entry(self.hashes.hash_one(name)).or_insert(index);
+        let first = *self.nodes.entry(self.hashes.hash_one(node_name)).or_insert(index);
         let (one, other) = (
-            self.first_root_of_same_cluster(first),
-            self.first_root_of_same_cluster(index),
+            self.first_must_gather_of_same_cluster(first),
+            self.first_must_gather_of_same_cluster(index),
         );
         self.roots[one.max(other)].same_as = one.min(other);
     }
 
-    fn first_root_of_same_cluster(&self, mut index: usize) -> usize {
-        while self.roots[index].same_as != index {
-            index = self.roots[index].same_as;
+    fn first_must_gather_of_same_cluster(&self, mut must_gather_index: usize) -> usize {
+        while self.roots[must_gather_index].same_as != must_gather_index {
+            must_gather_index = self.roots[must_gather_index].same_as;
         }
-        index
+        must_gather_index
     }
 
-    /// Rejects the objects of two clusters.
+    /// Returns an error if the input has objects of two different clusters.
     pub(super) fn reject_two_clusters(&self) -> Result<(), DumpError> {
         let mut uids = self.uids.iter();
         if let (Some((first, first_at)), Some((second, second_at))) = (uids.next(), uids.next()) {
@@ -97,8 +99,8 @@ impl Clusters {
     }
 }
 
-/// The directory that contains `cluster-scoped-resources`, or the archive with the directory in it.
-fn must_gather_root(file: &str) -> Option<&str> {
+/// The must-gather directory or archive of a file: the part of its path before `cluster-scoped-resources`.
+fn must_gather_directory_of(file: &str) -> Option<&str> {
     let at = file.rfind(CLUSTER_SCOPED)?;
     let root = &file[..at];
     let is_whole = file[at + CLUSTER_SCOPED.len()..].starts_with(['/', '\\'])
@@ -107,24 +109,23 @@ fn must_gather_root(file: &str) -> Option<&str> {
     is_whole.then_some(if root.is_empty() { "." } else { root })
 }
 
-/// Rejects two answers of `/version` that are more than a minor apart: they cannot be from one cluster.
-///
-/// The answers in one snapshot are from one cluster, however far apart they are.
+/// Returns an error if two server versions are more than one minor version apart, because they cannot be from one
+/// cluster. The versions within one file of `kubectl skew save` are from one cluster, however far apart they are.
 pub(super) fn reject_distant_server_versions(
-    answers: &[(VersionAnswer, At)],
-    snapshot: Option<(&[String], &At)>,
+    answers: &[(VersionAnswer, InputPosition)],
+    saved_file_versions: Option<(&[String], &InputPosition)>,
 ) -> Result<(), DumpError> {
     let minor = |version: &str| Some(version.parse::<Version>().ok()?.minor());
     let told = answers
         .iter()
         .map(|(answer, at)| (answer.git_version.as_str(), at));
-    let mut of_files: Vec<(Minor, &str, &At)> = told
+    let mut of_files: Vec<(Minor, &str, &InputPosition)> = told
         .filter_map(|(version, at)| Some((minor(version)?, version, at)))
         .collect();
     of_files.sort_unstable();
     let mut pairs = Vec::new();
     pairs.extend(of_files.first().copied().zip(of_files.last().copied()));
-    if let Some((versions, at)) = snapshot {
+    if let Some((versions, at)) = saved_file_versions {
         for own in &of_files {
             let nearest = versions
                 .iter()
@@ -163,19 +164,19 @@ mod tests {
             ("a/my-cluster-scoped-resources/n.yaml", None),
             ("nodes.yaml", None),
         ] {
-            assert_eq!(must_gather_root(file), root, "{file}");
+            assert_eq!(must_gather_directory_of(file), root, "{file}");
         }
     }
 
     #[test]
     fn roots_that_share_a_node_through_a_third_are_one_cluster() {
-        let mut clusters = Clusters::default();
+        let mut clusters = MixedClusterDetector::default();
         let file = |root: &str| format!("{root}/cluster-scoped-resources/n.yaml");
-        clusters.add_node("a", &file("one"));
-        clusters.add_node("b", &file("two"));
+        clusters.record_must_gather_of_node("a", &file("one"));
+        clusters.record_must_gather_of_node("b", &file("two"));
         assert!(clusters.reject_two_clusters().is_err());
-        clusters.add_node("a", &file("three"));
-        clusters.add_node("b", &file("three"));
+        clusters.record_must_gather_of_node("a", &file("three"));
+        clusters.record_must_gather_of_node("b", &file("three"));
         assert!(clusters.reject_two_clusters().is_ok());
     }
 }

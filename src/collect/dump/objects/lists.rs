@@ -1,24 +1,27 @@
 //! Reads the items of a list. If its kind is still unknown, the items are kept until the end of the list.
 
 use super::collector::ObjectCollector;
-use super::kind::{self, Kind, Seen, TypeMeta, is_custom_resource_group, item_kind, kind_of};
-use crate::collect::dump::error::{At, DumpError};
+use super::kind::{
+    self, DecodedObject, EnclosingList, SupportedKind, is_custom_resource_group, item_kind_of_list,
+    supported_kind,
+};
+use crate::collect::dump::error::{DumpError, InputPosition};
 use crate::collect::save::Saved;
-use crate::collect::wire::SeenPod;
-use crate::collect::wire::json::ListHead;
-use crate::collect::wire::parts::Parts;
+use crate::collect::wire::DecodedPod;
+use crate::collect::wire::json::ListKindAndMetadata;
+use crate::collect::wire::parts::TopLevelJsonFields;
 use crate::inventory::read_gap::{Malformed, Sample, UnreadableObject};
 
-/// The items of a list whose kind is still unknown.
+/// The items of a list that are buffered until its end, because kubectl writes the list's `kind` after its items.
 #[derive(Debug, Default)]
 pub(in crate::collect::dump) struct PendingItems {
-    seen: Vec<(Seen, At)>,
-    /// The items whose kind cannot be determined.
+    seen: Vec<(DecodedObject, InputPosition)>,
+    /// The list's items whose Kubernetes kind cannot be determined from their `kind` or their other fields.
     shapeless: Sample<UnreadableObject>,
-    /// Items that cannot be read, by the kind that they show.
+    /// The items that cannot be decoded, for each [`SupportedKind`].
     broken: [Sample<UnreadableObject>; 4],
     elsewhere: usize,
-    /// How many of the Nodes and Pods are manifests.
+    /// How many items are Node or Pod manifests for `kubectl apply`, and were not read from a cluster.
     manifests: usize,
     /// How many items are Nodes, by their own kind or that of the list. `pods` counts the Pods.
     nodes: usize,
@@ -30,55 +33,59 @@ impl ObjectCollector<'_> {
     /// Adds an item of a list.
     pub(in crate::collect::dump) fn add_list_item(
         &mut self,
-        parts: &Parts<'_>,
-        text: &str,
-        type_meta: &TypeMeta,
+        parts: &TopLevelJsonFields<'_>,
+        item_json: &str,
+        enclosing_list: &EnclosingList,
         items_awaiting_kind: &mut PendingItems,
-        at: At,
+        at: InputPosition,
     ) -> Result<(), DumpError> {
-        let seen = self.classify_object(parts, text, type_meta, &at)?;
+        let seen = self.decode_object_and_record_clues(parts, item_json, enclosing_list, &at)?;
         match &seen {
-            Seen::Node(_) | Seen::Broken(Kind::Node, _) => items_awaiting_kind.nodes += 1,
-            Seen::Pod(_) | Seen::Broken(Kind::Pod, _) => items_awaiting_kind.pods += 1,
-            Seen::Manifest(..) => items_awaiting_kind.manifests += 1,
-            Seen::Other => items_awaiting_kind.has_others = true,
+            DecodedObject::Node(_) | DecodedObject::Broken(SupportedKind::Node, _) => {
+                items_awaiting_kind.nodes += 1;
+            }
+            DecodedObject::Pod(_) | DecodedObject::Broken(SupportedKind::Pod, _) => {
+                items_awaiting_kind.pods += 1;
+            }
+            DecodedObject::Manifest(..) => items_awaiting_kind.manifests += 1,
+            DecodedObject::Other => items_awaiting_kind.has_others = true,
             _ => {}
         }
-        let is_settled = parts.kind.is_some() || type_meta.kind.is_some();
+        let is_settled = parts.kind.is_some() || enclosing_list.kind.is_some();
         match seen {
             seen if is_settled => self.add_object(seen, at)?,
-            Seen::Pod(SeenPod::Elsewhere) => items_awaiting_kind.elsewhere += 1,
-            Seen::Other => {}
-            Seen::UnknownForm => items_awaiting_kind.shapeless.add(|| UnreadableObject {
+            DecodedObject::Pod(DecodedPod::Elsewhere) => items_awaiting_kind.elsewhere += 1,
+            DecodedObject::Other => {}
+            DecodedObject::UnknownForm => items_awaiting_kind.shapeless.add(|| UnreadableObject {
                 namespace: None,
                 name: None,
                 malformed: Malformed::NoKind,
-                at: Some(at.place()),
+                at: Some(at.to_file_place()),
             }),
-            Seen::Broken(kind, error) => {
-                items_awaiting_kind.broken[kind as usize].add(|| kind::with_place(*error, &at));
+            DecodedObject::Broken(kind, error) => {
+                items_awaiting_kind.broken[kind as usize].add(|| kind::with_input_position(*error, &at));
             }
             seen => {
                 items_awaiting_kind.seen.push((seen, at));
-                self.check_object_cap(items_awaiting_kind.seen.len())?;
+                self.fail_if_objects_exceed_memory_cap(items_awaiting_kind.seen.len())?;
             }
         }
         Ok(())
     }
 
-    /// Ends a list: items that waited for its kind are now added or ignored.
-    pub(in crate::collect::dump) fn end_list(
+    /// Handles the end of a list. Its `kind` is now known, so the items without a kind of their own are added or ignored.
+    pub(in crate::collect::dump) fn finish_list_and_add_pending_items(
         &mut self,
-        head: &ListHead,
+        head: &ListKindAndMetadata,
         items_awaiting_kind: PendingItems,
-        saved: Option<Saved>,
-        at: &At,
+        save_command_state: Option<Saved>,
+        at: &InputPosition,
     ) -> Result<(), DumpError> {
         let kind = head.kind.as_deref().unwrap_or_default();
-        self.note_document_kind(kind, at);
+        self.record_document_kind(kind, at);
         let api_version = head.api_version.as_deref();
-        let of = kind_of(item_kind(kind), api_version);
-        let is_plain = item_kind(kind).is_empty();
+        let of = supported_kind(item_kind_of_list(kind), api_version);
+        let is_plain = item_kind_of_list(kind).is_empty();
         // The items of a custom resource only looked like Nodes or Pods.
         if of.is_none() && !is_plain && is_custom_resource_group(api_version) {
             return Ok(());
@@ -93,7 +100,7 @@ impl ObjectCollector<'_> {
         self.elsewhere += items_awaiting_kind.elsewhere;
         let dropped = items_awaiting_kind.elsewhere;
         if dropped > 0 {
-            self.found_kinds[Kind::Pod as usize] = true;
+            self.found_kinds[SupportedKind::Pod as usize] = true;
             self.useful += dropped;
             self.nodes_and_pods += dropped;
             self.follows_list = true;
@@ -102,7 +109,7 @@ impl ObjectCollector<'_> {
         for (seen, at) in items_awaiting_kind.seen {
             self.add_object(seen, at)?;
         }
-        for (kind, broken) in Kind::ALL.into_iter().zip(items_awaiting_kind.broken) {
+        for (kind, broken) in SupportedKind::ALL.into_iter().zip(items_awaiting_kind.broken) {
             self.add_unreadable_objects(kind, broken);
         }
         if let Some(kind) = of {
@@ -110,9 +117,15 @@ impl ObjectCollector<'_> {
         }
         // The support bundles of Longhorn and Harvester have "null" for every empty string.
         if head.next.as_deref().is_some_and(|token| token != "null") {
-            self.record_partial_page(of, is_plain && !items_awaiting_kind.has_others, nodes, pods, at);
+            self.mark_paginated_list_incomplete(
+                of,
+                is_plain && !items_awaiting_kind.has_others,
+                nodes,
+                pods,
+                at,
+            );
         }
-        if let Some(saved) = saved {
+        if let Some(saved) = save_command_state {
             self.useful += 1;
             match &self.saved {
                 Some((first, first_at)) if *first != saved => {
@@ -127,24 +140,24 @@ impl ObjectCollector<'_> {
         Ok(())
     }
 
-    /// Records that a list is only one page, because it has a `continue` token. `is_kind_unknown` is true if nothing
-    /// shows that it lists another kind than Nodes or Pods.
-    fn record_partial_page(
+    /// Marks the list of Nodes or Pods as incomplete, because a list in the input has a `continue` token and so is only
+    /// one page. `may_list_nodes_or_pods` is true for a plain `List` that has no item of another kind.
+    fn mark_paginated_list_incomplete(
         &mut self,
-        item_kind: Option<Kind>,
-        is_kind_unknown: bool,
+        item_kind: Option<SupportedKind>,
+        may_list_nodes_or_pods: bool,
         node_count: usize,
         pod_count: usize,
-        at: &At,
+        at: &InputPosition,
     ) {
-        let unknown = is_kind_unknown && node_count == 0 && pod_count == 0;
-        if item_kind == Some(Kind::Node) || node_count > 0 || unknown {
-            self.found_kinds[Kind::Node as usize] = true;
-            self.page_of_nodes.get_or_insert_with(|| at.place());
+        let unknown = may_list_nodes_or_pods && node_count == 0 && pod_count == 0;
+        if item_kind == Some(SupportedKind::Node) || node_count > 0 || unknown {
+            self.found_kinds[SupportedKind::Node as usize] = true;
+            self.page_of_nodes.get_or_insert_with(|| at.to_file_place());
         }
-        if item_kind == Some(Kind::Pod) || pod_count > 0 || unknown {
-            self.found_kinds[Kind::Pod as usize] = true;
-            self.page_of_pods.get_or_insert_with(|| at.place());
+        if item_kind == Some(SupportedKind::Pod) || pod_count > 0 || unknown {
+            self.found_kinds[SupportedKind::Pod as usize] = true;
+            self.page_of_pods.get_or_insert_with(|| at.to_file_place());
         }
     }
 }

@@ -5,39 +5,40 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::collector::ObjectCollector;
-use super::kind::Kind;
-use crate::collect::dump::clues::{self, Clue};
-use crate::collect::dump::error::{At, DumpError};
+use super::kind::SupportedKind;
+use crate::collect::dump::clues::{self, NodeOrPodClue};
+use crate::collect::dump::error::{DumpError, InputPosition};
 use crate::inventory::component::is_component_namespace;
 use crate::inventory::read_gap::{
     FilePlace, Malformed, ReadGap, Sample, Skipped, UnreadableObject, trimmed_excerpt_if_not_empty,
 };
 use crate::inventory::unlisted;
 
-/// The kind of unread text in which a clue of a Node or a Pod was found.
+/// Where a sign of a Node or a Pod was found in input that was not parsed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::collect::dump) enum ClueSource {
-    /// A line between the documents of a text.
+    /// A line of plain text between the JSON or YAML documents of a file.
     Line,
-    /// A document of unknown form. It does not show whether its objects are current or complete.
+    /// A document that is no recognized Kubernetes object, such as a wrapper around objects. It does not show whether
+    /// those are current or complete.
     Document,
     File(Skipped),
 }
 
 #[derive(Default)]
-pub(super) struct Losses {
-    /// The lines of tables that may stand for rows which were not read.
+pub(super) struct MissingObjectEvidence {
+    /// The positions of damaged lines in `kubectl get nodes` tables. Each may stand for nodes that are missing.
     lines: Sample<FilePlace>,
-    /// The lines of tables that may stand for unread rows, and consist only of bytes that are not UTF-8.
+    /// The positions of lines in `kubectl get nodes` tables that have only invalid UTF-8. Each may stand for omitted nodes.
     undecoded: Sample<FilePlace>,
-    /// The clues of Nodes and Pods in text that was not read, each with its first place in a file.
-    clues: BTreeMap<(Arc<str>, Clue), (At, ClueSource)>,
+    /// The signs of Nodes and Pods in text that was not parsed, each with its first position in a file.
+    clues: BTreeMap<(Arc<str>, NodeOrPodClue), (InputPosition, ClueSource)>,
     skipped: BTreeMap<Skipped, Sample<String>>,
-    /// The gap for the first error of kubectl or the API server that followed Nodes or Pods.
+    /// The missing data to report for the first error of kubectl or the API server that followed Nodes or Pods in a file.
     failed: Option<ReadGap>,
 }
 
-impl Losses {
+impl MissingObjectEvidence {
     pub(super) fn clue_count(&self) -> usize {
         self.clues.len()
     }
@@ -61,54 +62,55 @@ pub(in crate::collect::dump) fn may_be_about_node_or_pod_list(message: &str) -> 
 }
 
 impl ObjectCollector<'_> {
-    pub(in crate::collect::dump) fn add_damaged_row(&mut self, at: &At) {
-        self.count_node_or_pod_without_storing(Kind::Node);
-        self.losses.lines.add(|| at.place());
+    pub(in crate::collect::dump) fn record_damaged_node_table_row(&mut self, at: &InputPosition) {
+        self.count_node_or_pod_without_storing(SupportedKind::Node);
+        self.losses.lines.add(|| at.to_file_place());
     }
 
-    pub(in crate::collect::dump) fn add_non_utf8_row(&mut self, at: &At) {
-        self.count_node_or_pod_without_storing(Kind::Node);
-        self.losses.undecoded.add(|| at.place());
+    pub(in crate::collect::dump) fn record_non_utf8_node_table_row(&mut self, at: &InputPosition) {
+        self.count_node_or_pod_without_storing(SupportedKind::Node);
+        self.losses.undecoded.add(|| at.to_file_place());
     }
 
-    /// Adds a clue of a Node or a Pod in a text that is not read. It becomes a gap unless that object is read elsewhere.
-    pub(in crate::collect::dump) fn add_clue(
+    /// Records a sign of a Node or a Pod in text that is not parsed. The object is reported as missing unless it is
+    /// read elsewhere in the input.
+    pub(in crate::collect::dump) fn record_possibly_missed_object(
         &mut self,
-        clue: Clue,
-        at: &At,
+        clue: NodeOrPodClue,
+        at: &InputPosition,
         source: ClueSource,
     ) -> Result<(), DumpError> {
-        if self.is_clue_of_unread_object(&clue) {
+        if self.mentions_relevant_object_not_collected(&clue) {
             let first = self.losses.clues.entry((Arc::clone(&at.file), clue));
             first.or_insert_with(|| (at.clone(), source));
         }
-        self.check_object_cap(0)
+        self.fail_if_objects_exceed_memory_cap(0)
     }
 
-    /// Adds the clues of Nodes and Pods in a document of unknown form, or in an unknown part of a list.
-    pub(in crate::collect::dump) fn add_clues_from_unknown_form(
+    /// Records the signs of Nodes and Pods in JSON that is no recognized object, or in an unknown field of a list.
+    pub(in crate::collect::dump) fn record_objects_in_unrecognized_json(
         &mut self,
         text: &str,
-        at: &At,
+        at: &InputPosition,
     ) -> Result<(), DumpError> {
         for clue in clues::find_node_and_pod_clues(text.as_bytes()) {
             self.nodes_and_pods += usize::from(clue.is_node_or_pod_object());
             self.useful += usize::from(clue.is_node_or_pod_object());
-            self.add_clue(clue, at, ClueSource::Document)?;
+            self.record_possibly_missed_object(clue, at, ClueSource::Document)?;
         }
         Ok(())
     }
 
-    /// Whether the object of a clue may be one that is checked, and has not been read.
-    fn is_clue_of_unread_object(&self, clue: &Clue) -> bool {
-        let is_node = |name: &String| self.nodes.has_seen(None, name);
+    /// Whether a Node or a Pod that unparsed text mentions may matter to the skew check, and was not read from elsewhere.
+    fn mentions_relevant_object_not_collected(&self, clue: &NodeOrPodClue) -> bool {
+        let is_node = |name: &String| self.nodes.contains_even_if_ignored(None, name);
         match clue {
-            Clue::Node(names) => !names.iter().any(is_node),
-            Clue::Row(name) | Clue::VersionRow(name) => !is_node(name),
-            Clue::Pod(None) => true,
-            Clue::Pod(Some((namespace, name))) => {
+            NodeOrPodClue::Node(names) => !names.iter().any(is_node),
+            NodeOrPodClue::Row(name) | NodeOrPodClue::VersionRow(name) => !is_node(name),
+            NodeOrPodClue::Pod(None) => true,
+            NodeOrPodClue::Pod(Some((namespace, name))) => {
                 is_component_namespace(Some(namespace), self.request.hosted.as_deref())
-                    && !self.pods.has_seen(Some(namespace), name)
+                    && !self.pods.contains_even_if_ignored(Some(namespace), name)
             }
         }
     }
@@ -119,39 +121,45 @@ impl ObjectCollector<'_> {
         files.add(|| trimmed_excerpt_if_not_empty(name).unwrap_or_default());
     }
 
-    /// Adds an error of kubectl or of the API server. It is a gap if it follows Nodes or Pods.
-    pub(in crate::collect::dump) fn add_list_error(&mut self, message: &str, at: &At) {
+    /// Records an error message of kubectl or the API server. If it follows Nodes or Pods, their list is reported as
+    /// incomplete.
+    pub(in crate::collect::dump) fn record_failed_list_request(&mut self, message: &str, at: &InputPosition) {
         self.has_error = true;
         if self.follows_list {
             self.losses.failed.get_or_insert_with(|| ReadGap::ListFailed {
-                at: Some(at.place()),
+                at: Some(at.to_file_place()),
                 message: trimmed_excerpt_if_not_empty(message),
             });
         }
     }
 
-    /// Adds the gaps, after the rows of tables became Nodes. `was_table_read` if a table of nodes was read, and
-    /// `is_table_used` if any Node depends on one; otherwise the Node objects are used, and damage in a table is no
-    /// gap.
-    pub(super) fn add_gaps_for_unread_text(&mut self, was_table_read: bool, is_table_used: bool) {
+    /// Reports missing data for the Nodes and Pods that skipped or damaged input may have contained. Call it after the
+    /// rows of `kubectl get nodes` tables were added as Nodes. A damaged row counts only if `nodes_come_from_table`,
+    /// because otherwise the Node objects are used.
+    pub(super) fn report_skipped_input_as_missing_data(
+        &mut self,
+        input_has_kubectl_node_table: bool,
+        nodes_come_from_table: bool,
+    ) {
         let mut lines = std::mem::take(&mut self.losses.lines);
         let mut undecoded = std::mem::take(&mut self.losses.undecoded);
-        if !is_table_used {
+        if !nodes_come_from_table {
             (lines, undecoded) = Default::default();
         }
-        let mut missed: Vec<(At, ClueSource, Clue)> = std::mem::take(&mut self.losses.clues)
-            .into_iter()
-            .map(|((_, clue), (at, text))| (at, text, clue))
-            .filter(|(.., clue)| {
-                self.is_clue_of_unread_object(clue)
-                    && (was_table_read || !matches!(clue, Clue::VersionRow(_)))
-            })
-            .collect();
+        let mut missed: Vec<(InputPosition, ClueSource, NodeOrPodClue)> =
+            std::mem::take(&mut self.losses.clues)
+                .into_iter()
+                .map(|((_, clue), (at, text))| (at, text, clue))
+                .filter(|(.., clue)| {
+                    self.mentions_relevant_object_not_collected(clue)
+                        && (input_has_kubectl_node_table || !matches!(clue, NodeOrPodClue::VersionRow(_)))
+                })
+                .collect();
         missed.sort();
         let mut files = BTreeSet::new();
         for (at, text, clue) in missed {
             match text {
-                ClueSource::Line => lines.add(|| at.place()),
+                ClueSource::Line => lines.add(|| at.to_file_place()),
                 ClueSource::Document => {
                     let (kind, object) = unreadable_object_from_clue(clue, &at);
                     self.add_unreadable_objects(kind, Sample::from_iter([object]));
@@ -162,7 +170,7 @@ impl ObjectCollector<'_> {
                 ClueSource::File(_) => {}
             }
         }
-        let Losses { skipped, failed, .. } = std::mem::take(&mut self.losses);
+        let MissingObjectEvidence { skipped, failed, .. } = std::mem::take(&mut self.losses);
         let skipped = skipped
             .into_iter()
             .map(|(why, files)| ReadGap::FilesSkipped { why, files });
@@ -172,37 +180,41 @@ impl ObjectCollector<'_> {
             .map(|(lines, not_utf8)| ReadGap::TableLines { lines, not_utf8 })
             .chain(failed)
             .chain(skipped)
-            .chain(self.unlisted_nodes_gap(is_table_used));
+            .chain(self.missing_data_for_unlisted_nodes_of_pods(nodes_come_from_table));
         self.gaps.extend(causes);
     }
 
-    /// The gap for nodes that pods run on, but that have no Node object. The pods of a saved file are left out, because
-    /// `save` has already recorded that gap where it applies.
-    fn unlisted_nodes_gap(&self, is_table_used: bool) -> Option<ReadGap> {
-        if self.nodes.len() == 0 || self.request.hosted.is_some() {
+    /// The missing data to report for nodes that pods run on, but that have no Node object. The pods in a file of
+    /// `kubectl skew save` are left out, because that file already records such nodes.
+    fn missing_data_for_unlisted_nodes_of_pods(&self, nodes_come_from_table: bool) -> Option<ReadGap> {
+        if self.nodes.stored_count() == 0 || self.request.hosted.is_some() {
             return None;
         }
         let saved = self.saved.as_ref().map(|(_, at)| &at.file);
         let pods = self.pods.iter().filter(|(_, at)| Some(&at.file) != saved);
-        let unreadable = self.broken[Kind::Node as usize].first();
+        let unreadable = self.broken[SupportedKind::Node as usize].first();
         let is_listed = |name: &str| {
-            self.nodes.has_seen(None, name)
+            self.nodes.contains_even_if_ignored(None, name)
                 || unreadable.iter().any(|node| node.name.as_deref() == Some(name))
         };
         let others = self.shown_nodes.iter().map(String::as_str);
-        let nodes = unlisted::find_unlisted_nodes(pods.map(|(pod, _)| pod), others, is_listed);
-        unlisted::unlisted_gap_of_dump(nodes, self.nodes.len(), is_table_used)
+        let nodes = unlisted::nodes_with_pods_but_no_node_object(pods.map(|(pod, _)| pod), others, is_listed);
+        unlisted::gap_for_nodes_missing_from_dump(nodes, self.nodes.stored_count(), nodes_come_from_table)
     }
 }
 
-/// The kind and the unreadable object to report for a clue in a document of unknown form.
-fn unreadable_object_from_clue(clue: Clue, at: &At) -> (Kind, UnreadableObject) {
+/// Describes a Node or a Pod that was noticed inside an unrecognized document as an unreadable object, with its kind.
+fn unreadable_object_from_clue(clue: NodeOrPodClue, at: &InputPosition) -> (SupportedKind, UnreadableObject) {
     let (kind, namespace, name) = match clue {
-        Clue::Node(mut names) => (Kind::Node, None, names.pop().filter(|_| names.is_empty())),
-        Clue::Row(name) | Clue::VersionRow(name) => (Kind::Node, None, Some(name)),
-        Clue::Pod(pod) => {
+        NodeOrPodClue::Node(mut names) => (
+            SupportedKind::Node,
+            None,
+            names.pop().filter(|_| names.is_empty()),
+        ),
+        NodeOrPodClue::Row(name) | NodeOrPodClue::VersionRow(name) => (SupportedKind::Node, None, Some(name)),
+        NodeOrPodClue::Pod(pod) => {
             let (namespace, name) = pod.unzip();
-            (Kind::Pod, namespace, name)
+            (SupportedKind::Pod, namespace, name)
         }
     };
     let object = UnreadableObject {
@@ -214,7 +226,7 @@ fn unreadable_object_from_clue(clue: Clue, at: &At) -> (Kind, UnreadableObject) 
                 "it is wrapped, quoted or edited; give it as kubectl prints it",
             ),
         },
-        at: Some(at.place()),
+        at: Some(at.to_file_place()),
     };
     (kind, object)
 }

@@ -15,6 +15,6 @@ mod observed;
 mod rows;
 
 pub(super) use collector::ObjectCollector;
-pub(super) use kind::TypeMeta;
+pub(super) use kind::EnclosingList;
 pub(super) use lists::PendingItems;
 pub(super) use losses::{ClueSource, may_be_about_node_or_pod_list};

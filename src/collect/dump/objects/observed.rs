@@ -2,9 +2,9 @@
 
 use super::clusters::reject_distant_server_versions;
 use super::collector::ObjectCollector;
-use super::kind::Kind;
+use super::kind::SupportedKind;
 use crate::collect::dump::DumpSource;
-use crate::collect::dump::error::{At, DumpError, Escaped};
+use crate::collect::dump::error::{DumpError, Escaped, InputPosition};
 use crate::inventory::extras::Extras;
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::observed::{Cut, Listing, Observed, Origin};
@@ -12,7 +12,8 @@ use crate::inventory::read_gap::{ReadGap, Sample, UnreadableObject};
 use crate::inventory::{k0s, unlisted};
 
 impl ObjectCollector<'_> {
-    /// The result after all inputs were read.
+    /// Builds the observed cluster after all inputs were read, and adds the warnings, positions and capture time to
+    /// `source`.
     pub(in crate::collect::dump) fn into_observed_and_source(
         mut self,
         mut source: DumpSource,
@@ -36,15 +37,15 @@ impl ObjectCollector<'_> {
             });
         }
         let has_rows = !self.rows.is_empty();
-        let has_table_rows = self.warn_and_return_whether_rows_become_nodes();
-        let has_table = self.add_rows_and_return_whether_table_is_used()?;
-        self.add_gaps_for_unread_text(has_rows, has_table);
+        let has_table_rows = self.warn_and_tell_if_any_node_is_table_only();
+        let has_table = self.add_table_only_nodes_and_tell_if_needed()?;
+        self.report_skipped_input_as_missing_data(has_rows, has_table);
         let hosted = self.request.hosted.clone();
         let told_version = self.request.server_version.clone();
         let saved = self.saved.take();
         self.clusters.reject_two_clusters()?;
-        self.nodes.check_uids()?;
-        self.pods.check_uids()?;
+        self.nodes.reject_conflicting_uids()?;
+        self.pods.reject_conflicting_uids()?;
         if let Some((first, at)) = &self.first_manifest {
             let first = Escaped(first);
             self.warnings.push(match self.manifests {
@@ -56,10 +57,12 @@ impl ObjectCollector<'_> {
             });
         }
         if told_version.is_none() {
-            let snapshot = saved.as_ref().map(|(saved, at)| (saved.git_versions(), at));
+            let snapshot = saved
+                .as_ref()
+                .map(|(saved, at)| (saved.server_git_versions(), at));
             let snapshot = snapshot.as_ref().map(|(versions, at)| (versions.as_slice(), *at));
             reject_distant_server_versions(&self.versions, snapshot)?;
-            self.add_gap_for_several_versions(snapshot);
+            self.record_conflicting_server_versions(snapshot);
         }
         for repeated in [
             self.nodes.duplicates_warning(),
@@ -81,8 +84,8 @@ impl ObjectCollector<'_> {
             .captured_at
             .max(saved.as_ref().and_then(|(saved, _)| saved.captured_at));
         source.warnings.append(&mut self.warnings);
-        let nodes = self.nodes.into_objects();
-        let pods = self.pods.into_objects();
+        let nodes = self.nodes.into_sorted_objects();
+        let pods = self.pods.into_sorted_objects();
         // EKS Auto Mode needs no pod in kube-system, so there the other namespaces show that pods were read.
         if !nodes.is_empty()
             && nodes
@@ -99,30 +102,30 @@ impl ObjectCollector<'_> {
             versions: self.versions.into_iter().map(|(answer, _)| answer).collect(),
             connections: None,
             told_version,
-            nodes: listing_or_not_asked(
-                found_kinds[Kind::Node as usize],
+            nodes: listing_if_kind_in_input(
+                found_kinds[SupportedKind::Node as usize],
                 nodes,
                 0,
                 self.page_of_nodes.and_then(page),
                 broken_nodes,
             ),
-            pods: listing_or_not_asked(
-                found_kinds[Kind::Pod as usize],
+            pods: listing_if_kind_in_input(
+                found_kinds[SupportedKind::Pod as usize],
                 pods,
                 self.passed_over,
                 self.page_of_pods.and_then(page),
                 broken_pods,
             ),
-            leases: listing_or_not_asked(
-                found_kinds[Kind::Lease as usize],
-                self.leases.into_objects(),
+            leases: listing_if_kind_in_input(
+                found_kinds[SupportedKind::Lease as usize],
+                self.leases.into_sorted_objects(),
                 0,
                 None,
                 broken_leases,
             ),
-            operators: listing_or_not_asked(
-                found_kinds[Kind::Operator as usize],
-                self.operators.into_objects(),
+            operators: listing_if_kind_in_input(
+                found_kinds[SupportedKind::Operator as usize],
+                self.operators.into_sorted_objects(),
                 0,
                 None,
                 broken_operators,
@@ -132,19 +135,22 @@ impl ObjectCollector<'_> {
             extras: Extras::default(),
         };
         if let Some((saved, _)) = saved {
-            saved.restore(&mut observed);
-            update_saved_node_gaps(&mut observed);
+            saved.merge_into_observed(&mut observed);
+            update_missing_nodes_after_loading_saved_file(&mut observed);
         }
         observed.extras.has_table_rows |= has_table_rows;
-        let controllers = self.control_nodes.into_objects().into_iter();
+        let controllers = self.control_nodes.into_sorted_objects().into_iter();
         self.k0s
             .extend(controllers.map(|it| k0s::K0sObject::ControlNode(it.controller)));
-        k0s::add_controllers_from_objects(&mut observed.extras, self.k0s);
+        k0s::set_k0s_controllers_from_objects(&mut observed.extras, self.k0s);
         Ok((observed, source))
     }
 
-    /// Adds a gap for several server versions that one cluster may have during an upgrade.
-    fn add_gap_for_several_versions(&mut self, snapshot: Option<(&[String], &At)>) {
+    /// Reports missing data if the input has several different server versions, as one cluster may have during an upgrade.
+    fn record_conflicting_server_versions(
+        &mut self,
+        saved_file_versions: Option<(&[String], &InputPosition)>,
+    ) {
         if self.versions.is_empty() {
             return;
         }
@@ -152,8 +158,8 @@ impl ObjectCollector<'_> {
             .versions
             .iter()
             .map(|(answer, at)| (answer.git_version.clone(), at));
-        let mut told: Vec<(String, &At)> = own.collect();
-        if let Some((versions, at)) = snapshot {
+        let mut told: Vec<(String, &InputPosition)> = own.collect();
+        if let Some((versions, at)) = saved_file_versions {
             told.extend(versions.iter().map(|version| (version.clone(), at)));
         }
         told.sort();
@@ -161,7 +167,7 @@ impl ObjectCollector<'_> {
         if told.len() > 1 {
             let answers = told
                 .into_iter()
-                .map(|(version, at)| (Some(version), Some(at.place())));
+                .map(|(version, at)| (Some(version), Some(at.to_file_place())));
             self.gaps.push(ReadGap::SeveralServerVersions {
                 answers: answers.collect(),
             });
@@ -169,9 +175,10 @@ impl ObjectCollector<'_> {
     }
 }
 
-/// Updates the gaps about missing Nodes after a saved file was restored: compares what the file records with the Nodes
-/// that were read, from it or from another input.
-fn update_saved_node_gaps(observed: &mut Observed) {
+/// Updates which Nodes are reported as missing after a file of `kubectl skew save` was loaded. A Node that the file
+/// records as missing no longer counts if any input has it. Fewer Nodes than the file says were listed count as missing
+/// data.
+fn update_missing_nodes_after_loading_saved_file(observed: &mut Observed) {
     let Listing::Read {
         items,
         listed,
@@ -187,7 +194,8 @@ fn update_saved_node_gaps(observed: &mut Observed) {
             .is_ok()
     };
     observed.gaps.retain_mut(|gap| {
-        !matches!(gap, ReadGap::SavedNodesLost { .. }) && unlisted::remove_settled_nodes(gap, is_read)
+        !matches!(gap, ReadGap::SavedNodesLost { .. })
+            && unlisted::drop_nodes_and_check_gap_remains(gap, is_read)
     });
     let (listed, held) = (*listed, items.len().saturating_add(broken.total()));
     if held < listed {
@@ -195,21 +203,21 @@ fn update_saved_node_gaps(observed: &mut Observed) {
     }
 }
 
-/// The listing of one kind: the kept `items` and the number of ignored objects. It is `NotAsked` if the input had no
-/// list or object of the kind.
-fn listing_or_not_asked<T>(
+/// The result of listing one kind, whose total includes the ignored and the unreadable objects. It is `NotAsked` if the
+/// input had no list or object of the kind.
+fn listing_if_kind_in_input<T>(
     is_kind_in_input: bool,
     items: Vec<T>,
     ignored_count: usize,
-    cut: Option<Cut>,
-    broken: Sample<UnreadableObject>,
+    why_incomplete: Option<Cut>,
+    unreadable: Sample<UnreadableObject>,
 ) -> Listing<T> {
     if is_kind_in_input {
         Listing::Read {
-            listed: items.len() + ignored_count + broken.total(),
+            listed: items.len() + ignored_count + unreadable.total(),
             items,
-            cut,
-            broken,
+            cut: why_incomplete,
+            broken: unreadable,
         }
     } else {
         Listing::NotAsked

@@ -2,20 +2,20 @@
 //! more, so a row counts only where there is no Node of its name.
 
 use super::collector::ObjectCollector;
-use super::kind::Kind;
-use crate::collect::dump::error::{At, DumpError, Escaped};
+use super::kind::SupportedKind;
+use crate::collect::dump::error::{DumpError, Escaped, InputPosition};
 use crate::collect::wire::json;
 use crate::inventory::observed::ObservedNode;
 
-pub(super) struct Row {
+pub(super) struct NodeFromTable {
     node: ObservedNode,
-    at: At,
-    /// The place of a row with the same name and another version.
-    contradicted: Option<At>,
+    at: InputPosition,
+    /// The position of another table row that has the same node name but another kubelet version.
+    contradicted: Option<InputPosition>,
 }
 
-/// Merges two rows of the same node. Keeps the later status, and the most that either row shows: the columns of `-o
-/// wide`, and the labels.
+/// Merges two `kubectl get nodes` rows of the same node. Keeps the later status, and the `-o wide` columns and labels
+/// of whichever row has them.
 fn merge_later_row_of_same_node(kept: &mut ObservedNode, mut later: ObservedNode) {
     if later.meta.labels.len() < kept.meta.labels.len() {
         later.meta.labels = std::mem::take(&mut kept.meta.labels);
@@ -28,14 +28,18 @@ fn merge_later_row_of_same_node(kept: &mut ObservedNode, mut later: ObservedNode
 }
 
 impl ObjectCollector<'_> {
-    /// Adds a row, which is given as the JSON of its Node.
-    pub(in crate::collect::dump) fn add_table_row(&mut self, text: &str, at: At) -> Result<(), DumpError> {
-        let Ok(node) = json::node(text, &self.request.wanted) else {
-            self.add_damaged_row(&at);
+    /// Adds a row of a `kubectl get nodes` table, which is given as the JSON of a Node.
+    pub(in crate::collect::dump) fn add_node_from_table_row(
+        &mut self,
+        node_json: &str,
+        at: InputPosition,
+    ) -> Result<(), DumpError> {
+        let Ok(node) = json::node(node_json, &self.request.wanted) else {
+            self.record_damaged_node_table_row(&at);
             return Ok(());
         };
-        self.count_node_or_pod_without_storing(Kind::Node);
-        self.unpacking.raise_allowance_for_object();
+        self.count_node_or_pod_without_storing(SupportedKind::Node);
+        self.unpacking.raise_for_one_node_or_pod();
         match self.rows.get_mut(&node.meta.name) {
             Some(row) if row.node.kubelet_version != node.kubelet_version => row.contradicted = Some(at),
             Some(row) => merge_later_row_of_same_node(&mut row.node, node),
@@ -43,7 +47,7 @@ impl ObjectCollector<'_> {
                 let contradicted = None;
                 self.rows.insert(
                     node.meta.name.clone(),
-                    Row {
+                    NodeFromTable {
                         node,
                         at,
                         contradicted,
@@ -51,22 +55,23 @@ impl ObjectCollector<'_> {
                 );
             }
         }
-        self.check_object_cap(0)
+        self.fail_if_objects_exceed_memory_cap(0)
     }
 
-    /// Returns whether any row of a table will be used as a Node. Even with labels, a row lacks the annotations that
-    /// show who manages the node. If the input also has pods, a plan is made from such rows, so a warning is added.
-    pub(super) fn warn_and_return_whether_rows_become_nodes(&mut self) -> bool {
+    /// Returns whether any node is known only from a `kubectl get nodes` table. Even with labels, a row lacks the
+    /// annotations that show who manages the node. If the input also has pods, an upgrade plan is made from such rows,
+    /// so a warning is added.
+    pub(super) fn warn_and_tell_if_any_node_is_table_only(&mut self) -> bool {
         let mut used = self
             .rows
             .iter()
-            .filter(|(name, _)| !self.nodes.has_seen(None, name));
+            .filter(|(name, _)| !self.nodes.contains_even_if_ignored(None, name));
         let Some((name, row)) = used.next().filter(|_| self.request.hosted.is_none()) else {
             return false;
         };
         let name = Escaped(name);
         let (which, remedy) = match used.count() {
-            _ if self.nodes.len() == 0 => (
+            _ if self.nodes.stored_count() == 0 => (
                 "nodes were read from a table".to_owned(),
                 "give the output of kubectl get nodes -o json as another -f",
             ),
@@ -79,7 +84,7 @@ impl ObjectCollector<'_> {
                 "if those nodes are gone, leave the table out",
             ),
         };
-        if self.found_kinds[Kind::Pod as usize] {
+        if self.found_kinds[SupportedKind::Pod as usize] {
             self.warn(format!(
                 "{}: {which}, so the pools, the platform and its commands may be wrong; {remedy}",
                 row.at
@@ -88,12 +93,13 @@ impl ObjectCollector<'_> {
         true
     }
 
-    /// Adds the rows to the Nodes, after all inputs were read. Returns whether the Nodes depend on a table.
-    pub(super) fn add_rows_and_return_whether_table_is_used(&mut self) -> Result<bool, DumpError> {
-        let mut is_table_used = self.nodes.len() == 0;
+    /// Adds the nodes that only a `kubectl get nodes` table has, after all inputs were read. Returns whether there was
+    /// such a node, or no Node object at all.
+    pub(super) fn add_table_only_nodes_and_tell_if_needed(&mut self) -> Result<bool, DumpError> {
+        let mut is_table_used = self.nodes.stored_count() == 0;
         for (
             name,
-            Row {
+            NodeFromTable {
                 node,
                 at,
                 contradicted,
@@ -113,7 +119,7 @@ impl ObjectCollector<'_> {
                         second,
                     });
                 }
-                (None, None) if self.nodes.has_seen(None, &name) => {}
+                (None, None) if self.nodes.contains_even_if_ignored(None, &name) => {}
                 (None, None) => {
                     is_table_used = true;
                     self.nodes.add(node, at)?;

@@ -2,7 +2,7 @@
 
 use crate::collect::dump::objects::may_be_about_node_or_pod_list;
 
-/// The starts of kubectl's error messages. Many programs start a line with `error: `, so it shows nothing alone.
+/// The prefixes of kubectl's error messages. `error: ` alone is not enough, because many programs print it.
 const STARTS: [&str; 6] = [
     "Error from server",
     "Unable to connect to the server",

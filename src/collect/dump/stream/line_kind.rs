@@ -1,26 +1,26 @@
 //! Classifies a line between documents: the start of a document, or other text.
 
-use super::lines::is_separator;
-use super::version_text::server_version;
+use super::lines::is_yaml_document_separator;
+use super::version_text::server_version_in_line;
 
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Line {
+pub(super) enum LineKind {
     /// The start of an object or an array in brackets: JSON, or YAML in flow style.
     Brackets,
-    /// The start of any other YAML document.
-    Yaml(Root),
+    /// The start of a YAML document that is not in flow style.
+    Yaml(YamlRootKind),
     Separator,
     /// A comment or a YAML directive.
     Comment,
-    /// `==== START logs for …`, with the text that ends these logs.
+    /// The line `==== START logs for …` of `kubectl cluster-info dump`. The field is the marker that ends these logs.
     Logs(Vec<u8>),
     /// A part of a broken JSON text.
     BrokenJson,
     /// The server's version, as `kubectl version` prints it.
     ServerVersion(String),
-    /// The client's version, which is not used.
+    /// The line of `kubectl version` that has the client's version, which is not used.
     ClientVersion,
-    /// Binary data, which may have no lines and no end.
+    /// Binary data instead of a line of text. It may have no line breaks, and may never end.
     Binary,
     /// Any other text.
     Text,
@@ -28,12 +28,12 @@ pub(super) enum Line {
 
 /// What a YAML document is at its top level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Root {
+pub(super) enum YamlRootKind {
     Mapping,
     Sequence,
     /// A mapping or a sequence in brackets.
     Flow,
-    /// A scalar, or anything after an anchor or a tag.
+    /// The YAML document is a scalar, or begins with an anchor or a tag.
     Other,
 }
 
@@ -55,14 +55,14 @@ const KEYS: [&[u8]; 12] = [
     b"gitVersion",
 ];
 
-pub(super) fn kind_of(line: &[u8], follows_yaml_separator: bool) -> Line {
-    if is_separator(line) {
-        return Line::Separator;
+pub(super) fn classify_line(line: &[u8], follows_yaml_separator: bool) -> LineKind {
+    if is_yaml_document_separator(line) {
+        return LineKind::Separator;
     }
     match line.first() {
-        _ if is_jira_fence(line) => return Line::Text,
-        Some(b'{') => return Line::Brackets,
-        _ if line.contains(&0) => return Line::Binary,
+        _ if is_jira_code_block_tag(line) => return LineKind::Text,
+        Some(b'{') => return LineKind::Brackets,
+        _ if line.contains(&0) => return LineKind::Binary,
         // A log line may start with a date in brackets.
         Some(b'[') => {
             let inner = line[1..].trim_ascii_start();
@@ -70,58 +70,59 @@ pub(super) fn kind_of(line: &[u8], follows_yaml_separator: bool) -> Line {
                 || inner.starts_with(b"null")
                 || (follows_yaml_separator && matches!(line.last(), Some(b']' | b',')))
             {
-                return Line::Brackets;
+                return LineKind::Brackets;
             }
         }
         _ => {}
     }
     if let Some(of) = line.strip_prefix(LOGS) {
-        return Line::Logs([b"==== END logs ", of].concat());
+        return LineKind::Logs([b"==== END logs ", of].concat());
     }
-    if let Some(root) = yaml_root(line, follows_yaml_separator) {
-        return Line::Yaml(root);
+    if let Some(root) = root_kind_if_yaml_document_start(line, follows_yaml_separator) {
+        return LineKind::Yaml(root);
     }
     match line.first() {
-        Some(b'}' | b']' | b',' | b':') => Line::BrokenJson,
+        Some(b'}' | b']' | b',' | b':') => LineKind::BrokenJson,
         // Prose may start with a quotation, but goes on after it.
         Some(b'"')
             if line.windows(2).any(|pair| pair == b"\":") || matches!(line.last(), Some(b',' | b'"')) =>
         {
-            Line::BrokenJson
+            LineKind::BrokenJson
         }
-        Some(b'#' | b'%') => Line::Comment,
-        _ if line.starts_with(b"Client Version: ") => Line::ClientVersion,
+        Some(b'#' | b'%') => LineKind::Comment,
+        _ if line.starts_with(b"Client Version: ") => LineKind::ClientVersion,
         _ => std::str::from_utf8(line)
             .ok()
-            .and_then(server_version)
-            .map_or(Line::Text, Line::ServerVersion),
+            .and_then(server_version_in_line)
+            .map_or(LineKind::Text, LineKind::ServerVersion),
     }
 }
 
-pub(super) fn is_jira_fence(line: &[u8]) -> bool {
+pub(super) fn is_jira_code_block_tag(line: &[u8]) -> bool {
     line.starts_with(b"{code") || line.starts_with(b"{noformat")
 }
 
-/// The root of the YAML document that starts with this line, if it is not rather prose, a log or broken JSON.
-fn yaml_root(line: &[u8], follows_yaml_separator: bool) -> Option<Root> {
+/// The top-level type of the YAML document that starts with this line; `None` if the line looks like prose, a log or
+/// broken JSON.
+fn root_kind_if_yaml_document_start(line: &[u8], follows_yaml_separator: bool) -> Option<YamlRootKind> {
     if let Some(item) = text_after_list_dash(line) {
         let is_yaml = follows_yaml_separator
             || matches!(item.first(), None | Some(b'{' | b'&' | b'!' | b'#'))
             || key_and_value(item).is_some_and(|(key, _)| KEYS.contains(&key) || key == b"type");
-        return is_yaml.then_some(Root::Sequence);
+        return is_yaml.then_some(YamlRootKind::Sequence);
     }
     if let Some((key, value)) = key_and_value(line) {
         // A quoted key is JSON if its value continues as in JSON.
         let is_json = line[0] == b'"' && matches!(line.last(), Some(b',' | b'{' | b'['));
         return (follows_yaml_separator || (looks_like_yaml_data(key, value) && !is_json))
-            .then_some(Root::Mapping);
+            .then_some(YamlRootKind::Mapping);
     }
     let is_indicator = match line {
         [b'&' | b'!' | b'"' | b'\'', ..] | [b'?' | b':'] | [b'?' | b':', b' ', ..] => true,
         [b'|' | b'>', header @ ..] => header.iter().all(|byte| b"+-123456789".contains(byte)),
         _ => false,
     };
-    (follows_yaml_separator && is_indicator).then_some(Root::Other)
+    (follows_yaml_separator && is_indicator).then_some(YamlRootKind::Other)
 }
 
 /// Whether a line `key: value` looks like YAML and not like prose, although no `---` precedes it.
@@ -188,51 +189,54 @@ mod tests {
 
     #[test]
     fn lines_between_documents_are_told_apart() {
-        let version = |version: &str| Line::ServerVersion(version.to_owned());
+        let version = |version: &str| LineKind::ServerVersion(version.to_owned());
         for (line, kind) in [
-            ("{", Line::Brackets),
-            ("{\"kind\": \"Node\"}", Line::Brackets),
-            ("[", Line::Brackets),
-            ("[ {", Line::Brackets),
-            ("[2026-03-01 10:00:00] started", Line::Text),
-            ("apiVersion: v1", Line::Yaml(Root::Mapping)),
-            ("bundlename: bundle-a", Line::Yaml(Root::Mapping)),
-            ("- apiVersion: v1", Line::Yaml(Root::Sequence)),
-            ("- {kind: Node}", Line::Yaml(Root::Sequence)),
-            ("- &first", Line::Yaml(Root::Sequence)),
-            ("- we upgraded: yesterday", Line::Text),
-            ("- cni: calico", Line::Text),
-            ("\"kind\": Node", Line::Yaml(Root::Mapping)),
-            ("items:", Line::Yaml(Root::Mapping)),
-            ("---", Line::Separator),
-            ("--- # a", Line::Separator),
-            ("--- {}", Line::Separator),
-            ("---a", Line::Text),
-            ("# comment", Line::Comment),
-            ("\u{7f}ELF\0", Line::Binary),
-            ("Warning: v1 ComponentStatus is deprecated", Line::Text),
-            ("bash: kubctl: command not found", Line::Text),
-            ("me@host:~$ kubectl get nodes -o yaml", Line::Text),
-            ("I0102 20:02:25.433799       1 flags.go:64] FLAG", Line::Text),
-            ("}", Line::BrokenJson),
+            ("{", LineKind::Brackets),
+            ("{\"kind\": \"Node\"}", LineKind::Brackets),
+            ("[", LineKind::Brackets),
+            ("[ {", LineKind::Brackets),
+            ("[2026-03-01 10:00:00] started", LineKind::Text),
+            ("apiVersion: v1", LineKind::Yaml(YamlRootKind::Mapping)),
+            ("bundlename: bundle-a", LineKind::Yaml(YamlRootKind::Mapping)),
+            ("- apiVersion: v1", LineKind::Yaml(YamlRootKind::Sequence)),
+            ("- {kind: Node}", LineKind::Yaml(YamlRootKind::Sequence)),
+            ("- &first", LineKind::Yaml(YamlRootKind::Sequence)),
+            ("- we upgraded: yesterday", LineKind::Text),
+            ("- cni: calico", LineKind::Text),
+            ("\"kind\": Node", LineKind::Yaml(YamlRootKind::Mapping)),
+            ("items:", LineKind::Yaml(YamlRootKind::Mapping)),
+            ("---", LineKind::Separator),
+            ("--- # a", LineKind::Separator),
+            ("--- {}", LineKind::Separator),
+            ("---a", LineKind::Text),
+            ("# comment", LineKind::Comment),
+            ("\u{7f}ELF\0", LineKind::Binary),
+            ("Warning: v1 ComponentStatus is deprecated", LineKind::Text),
+            ("bash: kubctl: command not found", LineKind::Text),
+            ("me@host:~$ kubectl get nodes -o yaml", LineKind::Text),
+            ("I0102 20:02:25.433799       1 flags.go:64] FLAG", LineKind::Text),
+            ("}", LineKind::BrokenJson),
             ("Server Version: v1.31.1", version("v1.31.1")),
             (
                 "Server Version: version.Info{Major:\"1\", Minor:\"18+\", GitVersion:\"v1.18.6-41+23\", GitCommit:\"0\"}",
                 version("v1.18.6-41+23"),
             ),
-            ("Client Version: v1.30.0", Line::ClientVersion),
-            ("Server Version: 4.7.16", Line::Text),
+            ("Client Version: v1.30.0", LineKind::ClientVersion),
+            ("Server Version: 4.7.16", LineKind::Text),
             ("Kubernetes Version: v1.20.0+df9c838", version("v1.20.0+df9c838")),
-            ("\"metadata\": {", Line::BrokenJson),
-            (", //changed", Line::BrokenJson),
+            ("\"metadata\": {", LineKind::BrokenJson),
+            (", //changed", LineKind::BrokenJson),
         ] {
-            assert_eq!(kind_of(line.as_bytes(), false), kind, "{line}");
+            assert_eq!(classify_line(line.as_bytes(), false), kind, "{line}");
         }
-        assert_eq!(kind_of(b"Note: a b", true), Line::Yaml(Root::Mapping));
-        assert_eq!(kind_of(b"!!map", true), Line::Yaml(Root::Other));
         assert_eq!(
-            kind_of(b"==== START logs for container a of pod b/c ====", false),
-            Line::Logs(b"==== END logs for container a of pod b/c ====".to_vec())
+            classify_line(b"Note: a b", true),
+            LineKind::Yaml(YamlRootKind::Mapping)
+        );
+        assert_eq!(classify_line(b"!!map", true), LineKind::Yaml(YamlRootKind::Other));
+        assert_eq!(
+            classify_line(b"==== START logs for container a of pod b/c ====", false),
+            LineKind::Logs(b"==== END logs for container a of pod b/c ====".to_vec())
         );
     }
 

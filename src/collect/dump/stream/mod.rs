@@ -14,5 +14,5 @@ mod yaml;
 
 pub(super) use documents::{TextSummary, collect_objects_from_text};
 pub(super) use failed_list::node_or_pod_list_error_message;
-pub(super) use node_table::{VersionTable, row_name};
+pub(super) use node_table::{NameVersionTableParser, node_name_if_table_row};
 pub(super) use version_text::server_version_of_file;

@@ -2,43 +2,46 @@
 
 use std::io::{self, BufReader, Cursor, Read};
 
-use super::bound::{Bounded, Counted, Unpacking, unpack_error};
+use super::bound::{
+    DecompressionBudget, PackedByteCounter, RatioLimitedReader, dump_error_for_failed_unpacking,
+};
 use super::{gzip, tar, zip};
-use crate::collect::decoding::decoded;
+use crate::collect::decoding::utf8_reader_from_utf8_or_utf16;
 use crate::collect::dump::error::DumpError;
-use crate::collect::dump::file_kind::is_auxiliary_bundle_file;
+use crate::collect::dump::file_kind::is_auxiliary_support_bundle_file;
 
-/// The deepest nesting, such as gzip in tar in gzip in zip.
+/// The deepest accepted nesting of archives and compression, such as gzip in tar in gzip in zip.
 const MAX_LEVELS: usize = 6;
 const TOO_DEEP: &str = "a nesting of more than 6 archives and compressions";
 /// How many bytes are examined to find out how a file is packed.
 const PROBE_BYTES: usize = 512;
 
-/// A text from a file or from a member of an archive.
-pub(in crate::collect::dump) struct Unpacked<'r> {
-    /// The name of the file; for a member, after the name of its archive.
+/// The content of a file, or of a file in an archive, as a stream.
+pub(in crate::collect::dump) struct UnpackedFile<'r> {
+    /// The file's path; `ARCHIVE:PATH` for a file in an archive.
     pub(in crate::collect::dump) name: String,
     pub(in crate::collect::dump) text: Box<dyn Read + 'r>,
-    /// Whether it is a member of an archive.
+    /// Whether this file is inside a tar or zip archive.
     pub(in crate::collect::dump) is_member: bool,
     /// Why the file cannot be read as text; `None` if it can.
-    pub(in crate::collect::dump) unread: Option<Unread>,
+    pub(in crate::collect::dump) unread: Option<UnreadReason>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub(in crate::collect::dump) enum Unread {
+pub(in crate::collect::dump) enum UnreadReason {
     /// The file has this compression, which is not supported.
     Packed(&'static str),
     /// The member is a link, a device or a sparse file in an archive.
     NotRegular,
-    /// Other bytes follow the end of the zip archive of this name, and they are not another zip archive.
+    /// The zip archive is followed by trailing bytes that are not another zip archive.
     AfterEnd,
-    /// The member is an auxiliary file of a support bundle, and stays packed.
+    /// A file that a support bundle tool writes beside its lists of Nodes and Pods, such as a host's log. It is not
+    /// unpacked.
     SideFile,
 }
 
 #[derive(Debug, PartialEq, Eq)]
-enum Packing {
+enum ArchiveFormat {
     Gzip,
     Tar,
     Zip,
@@ -46,81 +49,83 @@ enum Packing {
     None,
 }
 
-fn detect_packing(start: &[u8]) -> Packing {
-    match start {
-        [0x1f, 0x8b, ..] => Packing::Gzip,
-        _ if start.starts_with(zip::MEMBER) => Packing::Zip,
-        [0xfd, b'7', b'z', b'X', b'Z', 0, ..] => Packing::Unread("xz"),
-        [0x28, 0xb5, 0x2f, 0xfd, ..] => Packing::Unread("zstd"),
-        [b'B', b'Z', b'h', b'1'..=b'9', ..] => Packing::Unread("bzip2"),
-        [b'7', b'z', 0xbc, 0xaf, ..] => Packing::Unread("7z"),
-        _ if start.get(257..262) == Some(b"ustar") => Packing::Tar,
-        _ => Packing::None,
+fn detect_archive_format(first_bytes: &[u8]) -> ArchiveFormat {
+    match first_bytes {
+        [0x1f, 0x8b, ..] => ArchiveFormat::Gzip,
+        _ if first_bytes.starts_with(zip::MEMBER) => ArchiveFormat::Zip,
+        [0xfd, b'7', b'z', b'X', b'Z', 0, ..] => ArchiveFormat::Unread("xz"),
+        [0x28, 0xb5, 0x2f, 0xfd, ..] => ArchiveFormat::Unread("zstd"),
+        [b'B', b'Z', b'h', b'1'..=b'9', ..] => ArchiveFormat::Unread("bzip2"),
+        [b'7', b'z', 0xbc, 0xaf, ..] => ArchiveFormat::Unread("7z"),
+        _ if first_bytes.get(257..262) == Some(b"ustar") => ArchiveFormat::Tar,
+        _ => ArchiveFormat::None,
     }
 }
 
-type Each<'e> = dyn FnMut(Unpacked<'_>) -> Result<(), DumpError> + 'e;
+type UnpackedFileCallback<'e> = dyn FnMut(UnpackedFile<'_>) -> Result<(), DumpError> + 'e;
 
 /// Called with the name of an archive's member, and with its content or the reason why it has none.
-pub(super) type EachMember<'e> =
-    dyn FnMut(String, Result<Box<dyn Read + '_>, Unread>) -> Result<(), DumpError> + 'e;
+pub(super) type ArchiveMemberCallback<'e> =
+    dyn FnMut(String, Result<Box<dyn Read + '_>, UnreadReason>) -> Result<(), DumpError> + 'e;
 
-impl Unpacking {
-    /// Calls `each` for every text in a file: the file itself, or its decompressed contents.
-    pub(in crate::collect::dump) fn unpack(
+impl DecompressionBudget {
+    /// Calls `on_file` with the decompressed content of a file or, if it is an archive, of each file in it.
+    pub(in crate::collect::dump) fn for_each_unpacked_file(
         &self,
-        name: &str,
+        file_name: &str,
         file: Box<dyn Read + '_>,
-        each: &mut Each<'_>,
+        on_file: &mut UnpackedFileCallback<'_>,
     ) -> Result<(), DumpError> {
-        let counted = Counted {
+        let counted = PackedByteCounter {
             inner: file,
             unpacking: self.clone(),
         };
-        self.unpack_nested(
-            Unpacked {
-                name: name.to_owned(),
+        self.unpack_recursively(
+            UnpackedFile {
+                name: file_name.to_owned(),
                 text: Box::new(counted),
                 is_member: false,
                 unread: None,
             },
             0,
-            each,
+            on_file,
         )
     }
 
-    fn unpack_member(
+    fn unpack_archive_member(
         &self,
-        archive: &str,
-        name: String,
-        text: Result<Box<dyn Read + '_>, Unread>,
+        archive_name: &str,
+        member_name: String,
+        content_or_why_unreadable: Result<Box<dyn Read + '_>, UnreadReason>,
         nesting_depth: usize,
-        each: &mut Each<'_>,
+        on_file: &mut UnpackedFileCallback<'_>,
     ) -> Result<(), DumpError> {
-        let path = name.strip_prefix(archive).and_then(|it| it.strip_prefix(':'));
-        let (text, unread) = match text {
-            _ if path.is_some_and(is_auxiliary_bundle_file) => {
-                (Box::new(io::empty()) as _, Some(Unread::SideFile))
+        let path = member_name
+            .strip_prefix(archive_name)
+            .and_then(|it| it.strip_prefix(':'));
+        let (text, unread) = match content_or_why_unreadable {
+            _ if path.is_some_and(is_auxiliary_support_bundle_file) => {
+                (Box::new(io::empty()) as _, Some(UnreadReason::SideFile))
             }
             Ok(text) => (text, None),
             Err(unread) => (Box::new(io::empty()) as _, Some(unread)),
         };
-        let member = Unpacked {
-            name,
+        let member = UnpackedFile {
+            name: member_name,
             text,
             is_member: true,
             unread,
         };
-        self.unpack_nested(member, nesting_depth + 1, each)
+        self.unpack_recursively(member, nesting_depth + 1, on_file)
     }
 
-    fn unpack_nested(
+    fn unpack_recursively(
         &self,
-        file: Unpacked<'_>,
+        file: UnpackedFile<'_>,
         nesting_depth: usize,
-        each: &mut Each<'_>,
+        on_file: &mut UnpackedFileCallback<'_>,
     ) -> Result<(), DumpError> {
-        let Unpacked {
+        let UnpackedFile {
             name,
             mut text,
             is_member,
@@ -130,63 +135,66 @@ impl Unpacking {
         (&mut text)
             .take(PROBE_BYTES as u64)
             .read_to_end(&mut start)
-            .map_err(|error| unpack_error(&name, error))?;
-        let found = detect_packing(&start);
+            .map_err(|error| dump_error_for_failed_unpacking(&name, error))?;
+        let found = detect_archive_format(&start);
         let whole = Cursor::new(start).chain(text);
         let text: Box<dyn Read + '_> = match found {
-            Packing::Gzip | Packing::Tar | Packing::Zip if nesting_depth >= MAX_LEVELS => {
+            ArchiveFormat::Gzip | ArchiveFormat::Tar | ArchiveFormat::Zip if nesting_depth >= MAX_LEVELS => {
                 return Err(DumpError::Packed {
                     file: name,
                     packing: TOO_DEEP,
                 });
             }
-            Packing::Gzip => {
-                let text = Box::new(Bounded {
-                    inner: gzip::Members::new(BufReader::with_capacity(32 << 10, whole)),
+            ArchiveFormat::Gzip => {
+                let text = Box::new(RatioLimitedReader {
+                    inner: gzip::MultiMemberGzipReader::new(BufReader::with_capacity(32 << 10, whole)),
                     unpacking: self.clone(),
                 });
-                let file = Unpacked {
+                let file = UnpackedFile {
                     name,
                     text,
                     is_member,
                     unread: None,
                 };
-                return self.unpack_nested(file, nesting_depth + 1, each);
+                return self.unpack_recursively(file, nesting_depth + 1, on_file);
             }
-            Packing::Tar => {
+            ArchiveFormat::Tar => {
                 return tar::for_each_member(&name, whole, &mut |member, text| {
-                    self.unpack_member(&name, member, text, nesting_depth, each)
+                    self.unpack_archive_member(&name, member, text, nesting_depth, on_file)
                 });
             }
-            Packing::Zip => {
+            ArchiveFormat::Zip => {
                 return zip::for_each_member(&name, whole, &mut |member, text| {
                     let inner = match text {
                         Ok(text) => text,
-                        unread => return self.unpack_member(&name, member, unread, nesting_depth, each),
+                        unread => {
+                            return self.unpack_archive_member(&name, member, unread, nesting_depth, on_file);
+                        }
                     };
-                    let mut text = Bounded {
+                    let mut text = RatioLimitedReader {
                         inner,
                         unpacking: self.clone(),
                     };
-                    self.unpack_member(
+                    self.unpack_archive_member(
                         &name,
                         member.clone(),
                         Ok(Box::new(&mut text)),
                         nesting_depth,
-                        each,
+                        on_file,
                     )?;
                     // The next member starts where this one ends, also if it is not read.
                     let rest = io::copy(&mut text, &mut io::sink());
-                    rest.map(drop).map_err(|error| unpack_error(&member, error))
+                    rest.map(drop)
+                        .map_err(|error| dump_error_for_failed_unpacking(&member, error))
                 });
             }
-            Packing::Unread(packing) => {
-                unread = Some(Unread::Packed(packing));
+            ArchiveFormat::Unread(packing) => {
+                unread = Some(UnreadReason::Packed(packing));
                 Box::new(io::empty())
             }
-            Packing::None => Box::new(decoded(whole)),
+            ArchiveFormat::None => Box::new(utf8_reader_from_utf8_or_utf16(whole)),
         };
-        each(Unpacked {
+        on_file(UnpackedFile {
             name,
             text,
             is_member,
@@ -204,7 +212,7 @@ mod tests {
     use flate2::write::GzEncoder;
 
     use super::*;
-    use crate::collect::dump::unpack::FREE;
+    use crate::collect::dump::unpack::UNCHECKED_UNPACKED_BYTES;
 
     fn gzip(bytes: &[u8]) -> Vec<u8> {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
@@ -226,15 +234,19 @@ mod tests {
 
     fn texts(bytes: &[u8]) -> Result<Vec<(String, String)>, DumpError> {
         let mut texts = Vec::new();
-        Unpacking::new(FREE).unpack("d", Box::new(bytes), &mut |mut unpacked| {
-            let mut text = String::new();
-            unpacked
-                .text
-                .read_to_string(&mut text)
-                .map_err(|error| unpack_error("d", error))?;
-            texts.push((unpacked.name, text));
-            Ok(())
-        })?;
+        DecompressionBudget::new(UNCHECKED_UNPACKED_BYTES).for_each_unpacked_file(
+            "d",
+            Box::new(bytes),
+            &mut |mut unpacked| {
+                let mut text = String::new();
+                unpacked
+                    .text
+                    .read_to_string(&mut text)
+                    .map_err(|error| dump_error_for_failed_unpacking("d", error))?;
+                texts.push((unpacked.name, text));
+                Ok(())
+            },
+        )?;
         Ok(texts)
     }
 
@@ -261,13 +273,13 @@ mod tests {
         assert_eq!(texts(&utf16).unwrap(), [pair("d", "{}")]);
         let mut unread = None;
         let xz: &[u8] = b"\xfd7zXZ\0rest";
-        Unpacking::new(FREE)
-            .unpack("d", Box::new(xz), &mut |unpacked| {
+        DecompressionBudget::new(UNCHECKED_UNPACKED_BYTES)
+            .for_each_unpacked_file("d", Box::new(xz), &mut |unpacked| {
                 unread = unpacked.unread;
                 Ok(())
             })
             .unwrap();
-        assert_eq!(unread, Some(Unread::Packed("xz")));
+        assert_eq!(unread, Some(UnreadReason::Packed("xz")));
     }
 
     #[test]
@@ -308,11 +320,11 @@ mod tests {
         }
         let bomb = encoder.finish().unwrap();
         let read = |bytes: &[u8]| {
-            let unpacking = Unpacking::new(100 << 20);
-            unpacking.unpack("d", Box::new(bytes), &mut |mut unpacked| {
+            let unpacking = DecompressionBudget::new(100 << 20);
+            unpacking.for_each_unpacked_file("d", Box::new(bytes), &mut |mut unpacked| {
                 io::copy(&mut unpacked.text, &mut io::sink())
                     .map(|_| ())
-                    .map_err(|error| unpack_error("d", error))
+                    .map_err(|error| dump_error_for_failed_unpacking("d", error))
             })
         };
         assert_matches!(read(&bomb), Err(DumpError::Endless { .. }));

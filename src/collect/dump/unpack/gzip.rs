@@ -5,15 +5,15 @@ use std::io::{self, BufRead, Read};
 use flate2::bufread::GzDecoder;
 
 /// Decompresses the members of a gzip stream one after another. The decoder is `None` after the last member.
-pub(super) struct Members<R>(Option<GzDecoder<R>>);
+pub(super) struct MultiMemberGzipReader<R>(Option<GzDecoder<R>>);
 
-impl<R: BufRead> Members<R> {
+impl<R: BufRead> MultiMemberGzipReader<R> {
     pub(super) fn new(packed: R) -> Self {
         Self(Some(GzDecoder::new(packed)))
     }
 }
 
-impl<R: BufRead> Read for Members<R> {
+impl<R: BufRead> Read for MultiMemberGzipReader<R> {
     fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
         while let Some(member) = &mut self.0 {
             let count = member.read(into)?;

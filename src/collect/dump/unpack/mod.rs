@@ -9,6 +9,6 @@ mod gzip;
 mod tar;
 mod zip;
 
-pub(crate) use bound::{Damage, FREE};
-pub(super) use bound::{Unpacking, read_error};
-pub(super) use files::{Unpacked, Unread};
+pub(crate) use bound::{DamagedArchiveError, UNCHECKED_UNPACKED_BYTES};
+pub(super) use bound::{DecompressionBudget, dump_error_for_failed_read};
+pub(super) use files::{UnpackedFile, UnreadReason};

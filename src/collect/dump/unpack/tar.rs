@@ -3,18 +3,18 @@
 use std::cell::Cell;
 use std::io::{self, Read};
 
-use super::bound::{Damage, unpack_error};
-use super::files::{EachMember, Unread};
+use super::bound::{DamagedArchiveError, dump_error_for_failed_unpacking};
+use super::files::{ArchiveMemberCallback, UnreadReason};
 use crate::collect::dump::error::DumpError;
 
-/// The longest name of an archive's member.
+/// The longest accepted path of a file in a tar archive, in bytes.
 const MAX_NAME: u64 = 16 << 10;
 
-/// Calls `each` for the members of a tar archive in their order, except for directories.
+/// Calls `on_member` for the members of a tar archive in their order, except for directories.
 pub(super) fn for_each_member(
-    name: &str,
+    archive_name: &str,
     archive: impl Read,
-    each: &mut EachMember<'_>,
+    on_member: &mut ArchiveMemberCallback<'_>,
 ) -> Result<(), DumpError> {
     let (zeros, failed) = (Cell::new(0), Cell::new(false));
     let mut archive = tar::Archive::new(TrailingZeroCounter {
@@ -28,10 +28,12 @@ pub(super) fn for_each_member(
     // The raw entries are used, because the crate's own reader of long names accepts names of any length.
     let entries = archive
         .entries()
-        .map_err(|error| unpack_error(name, error))?
+        .map_err(|error| dump_error_for_failed_unpacking(archive_name, error))?
         .raw(true);
     for entry in entries {
-        let mut entry = entry.map_err(|error| unpack_error(name, header_error(error, &failed)))?;
+        let mut entry = entry.map_err(|error| {
+            dump_error_for_failed_unpacking(archive_name, error_for_unreadable_header(error, &failed))
+        })?;
         let kind = entry.header().entry_type();
         if kind.is_gnu_longlink() || kind.is_pax_global_extensions() {
             continue;
@@ -41,11 +43,11 @@ pub(super) fn for_each_member(
             (&mut entry)
                 .take(MAX_NAME)
                 .read_to_end(&mut text)
-                .map_err(|error| unpack_error(name, error))?;
+                .map_err(|error| dump_error_for_failed_unpacking(archive_name, error))?;
             let found = if kind.is_gnu_longname() {
                 text.split(|byte| *byte == 0).next().map(<[u8]>::to_vec)
             } else {
-                pax_path(&text)
+                path_in_pax_header(&text)
             };
             long_name = found.or(long_name);
             continue;
@@ -55,25 +57,28 @@ pub(super) fn for_each_member(
         if kind.is_dir() {
             continue;
         }
-        let member = format!("{name}:{}", String::from_utf8_lossy(&path));
+        let member = format!("{archive_name}:{}", String::from_utf8_lossy(&path));
         let is_regular = kind.is_file() || kind.is_contiguous();
-        each(
+        on_member(
             member,
             if is_regular {
                 Ok(Box::new(entry))
             } else {
-                Err(Unread::NotRegular)
+                Err(UnreadReason::NotRegular)
             },
         )?;
     }
     if zeros.get() < 512 {
-        return Err(unpack_error(name, Damage::CUT.into()));
+        return Err(dump_error_for_failed_unpacking(
+            archive_name,
+            DamagedArchiveError::CUT.into(),
+        ));
     }
     Ok(())
 }
 
 /// The path in a member's extended header.
-fn pax_path(text: &[u8]) -> Option<Vec<u8>> {
+fn path_in_pax_header(text: &[u8]) -> Option<Vec<u8>> {
     tar::PaxExtensions::new(text)
         .filter_map(Result::ok)
         .find(|extension| extension.key_bytes() == b"path")
@@ -82,11 +87,11 @@ fn pax_path(text: &[u8]) -> Option<Vec<u8>> {
 
 /// The error for a header that cannot be read: the underlying reader's error if that failed, and otherwise a message
 /// that the archive is damaged.
-fn header_error(error: io::Error, has_reader_failed: &Cell<bool>) -> io::Error {
+fn error_for_unreadable_header(error: io::Error, has_reader_failed: &Cell<bool>) -> io::Error {
     if has_reader_failed.get() {
         error
     } else {
-        Damage("the archive is damaged or was cut: take the dump again").into()
+        DamagedArchiveError("the archive is damaged or was cut: take the dump again").into()
     }
 }
 

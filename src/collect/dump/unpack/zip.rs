@@ -10,15 +10,15 @@ use std::io::{self, BufRead, Read};
 use flate2::Crc;
 use flate2::bufread::DeflateDecoder;
 
-use super::bound::{Damage, unpack_error};
-use super::files::{EachMember, Unread};
+use super::bound::{DamagedArchiveError, dump_error_for_failed_unpacking};
+use super::files::{ArchiveMemberCallback, UnreadReason};
 use crate::collect::dump::error::DumpError;
 
 pub(super) const MEMBER: &[u8] = b"PK\x03\x04";
 /// The signature of an entry in the table of contents, which follows the last member and repeats what the headers say.
 const CONTENTS: &[u8] = b"PK\x01\x02";
-/// The signatures of the records after the table of contents: a digital signature, the two of zip64, and the end with the
-/// archive's comment.
+/// The magic bytes of the digital signature record, which may follow a zip archive's central directory. The next
+/// constants start the other records there: the two of zip64, and the end record with the archive's comment.
 const SIGNATURE: &[u8] = b"PK\x05\x05";
 const WIDE_END: &[u8] = b"PK\x06\x06";
 const WIDE_LOCATOR: &[u8] = b"PK\x06\x07";
@@ -30,34 +30,34 @@ const HEADER_LENGTH: usize = 30;
 /// them.
 const LONGEST_DESCRIPTOR: usize = 28;
 
-/// Calls `each` for the members of a zip archive in their order, except for directories. Another archive may
+/// Calls `on_member` for the members of a zip archive in their order, except for directories. Another archive may
 /// follow, as after `cat a.zip b.zip`.
 pub(super) fn for_each_member(
-    name: &str,
+    archive_name: &str,
     archive: impl Read,
-    each: &mut EachMember<'_>,
+    on_member: &mut ArchiveMemberCallback<'_>,
 ) -> Result<(), DumpError> {
-    let mut input = Lookahead {
+    let mut input = PeekableReader {
         inner: archive,
         bytes: Vec::new(),
         at: 0,
     };
-    let failed = |error| unpack_error(name, error);
+    let failed = |error| dump_error_for_failed_unpacking(archive_name, error);
     loop {
-        let read = read_archive_members(name, &mut input, each)?;
-        if read_table_of_contents(&mut input).map_err(failed)? > read {
-            return Err(failed(Damage::DATA.into()));
+        let read = visit_and_count_members(archive_name, &mut input, on_member)?;
+        if count_central_directory_entries(&mut input).map_err(failed)? > read {
+            return Err(failed(DamagedArchiveError::DATA.into()));
         }
         match peek_after_padding(&mut input).map_err(failed)? {
             [] => return Ok(()),
             rest if rest.starts_with(MEMBER) => {}
-            _ => return each(name.to_owned(), Err(Unread::AfterEnd)),
+            _ => return on_member(archive_name.to_owned(), Err(UnreadReason::AfterEnd)),
         }
     }
 }
 
 /// Reads the table of contents to the end of the archive, and returns the number of its entries.
-fn read_table_of_contents(input: &mut Lookahead<impl Read>) -> io::Result<usize> {
+fn count_central_directory_entries(input: &mut PeekableReader<impl Read>) -> io::Result<usize> {
     let mut entries = 0;
     loop {
         let signature = input.read_bytes(4)?;
@@ -74,7 +74,7 @@ fn read_table_of_contents(input: &mut Lookahead<impl Read>) -> io::Result<usize>
             WIDE_END => little_endian_number(&input.read_bytes(8)?),
             WIDE_LOCATOR => 16,
             END => little_endian_number(&input.read_bytes(18)?[16..]),
-            _ => return Err(Damage::DATA.into()),
+            _ => return Err(DamagedArchiveError::DATA.into()),
         };
         input.skip(rest)?;
         if signature == END {
@@ -92,7 +92,7 @@ fn little_endian_number(bytes: &[u8]) -> u64 {
 
 /// Skips the zeros that fill a block and any line break that a shell has added, and returns the next bytes without
 /// consuming them.
-fn peek_after_padding<R: Read>(input: &mut Lookahead<R>) -> io::Result<&[u8]> {
+fn peek_after_padding<R: Read>(input: &mut PeekableReader<R>) -> io::Result<&[u8]> {
     loop {
         let bytes = input.peek(MEMBER.len())?;
         match bytes
@@ -107,24 +107,24 @@ fn peek_after_padding<R: Read>(input: &mut Lookahead<R>) -> io::Result<&[u8]> {
 }
 
 /// Reads the members of one archive, and returns their number.
-fn read_archive_members(
-    name: &str,
-    input: &mut Lookahead<impl Read>,
-    each: &mut EachMember<'_>,
+fn visit_and_count_members(
+    archive_name: &str,
+    input: &mut PeekableReader<impl Read>,
+    on_member: &mut ArchiveMemberCallback<'_>,
 ) -> Result<usize, DumpError> {
-    let failed = |error| unpack_error(name, error);
+    let failed = |error| dump_error_for_failed_unpacking(archive_name, error);
     let mut read = 0;
-    while let Some(header) = Header::read(input).map_err(failed)? {
+    while let Some(header) = LocalFileHeader::read(input).map_err(failed)? {
         read += 1;
-        let member = format!("{name}:{}", header.path);
-        let mut data = Data {
+        let member = format!("{archive_name}:{}", header.path);
+        let mut data = PackedMemberReader {
             input: &mut *input,
             size: header.size,
             given: 0,
         };
         let mut crc = Crc::new();
         if let Some(packing) = header.unread {
-            each(member, Err(Unread::Packed(packing)))?;
+            on_member(member, Err(UnreadReason::Packed(packing)))?;
             io::copy(&mut data, &mut io::sink()).map_err(failed)?;
         } else {
             let inner: Box<dyn Read> = if header.is_deflated {
@@ -136,41 +136,42 @@ fn read_archive_members(
             };
             let mut text = ChecksumReader { inner, crc: &mut crc };
             if !header.path.ends_with('/') {
-                each(member, Ok(Box::new(&mut text)))?;
+                on_member(member, Ok(Box::new(&mut text)))?;
             }
             // Only the data of a directory is left: `each` reads a member to its end.
             io::copy(&mut text.take(1), &mut io::sink()).map_err(failed)?;
         }
         let wanted = match header.crc {
             Some(wanted) => wanted,
-            None => read_descriptor_checksum(input).map_err(failed)?,
+            None => read_data_descriptor_checksum(input).map_err(failed)?,
         };
         if header.unread.is_none() && wanted != crc.sum() {
-            return Err(failed(Damage::DATA.into()));
+            return Err(failed(DamagedArchiveError::DATA.into()));
         }
     }
     Ok(read)
 }
 
-struct Header {
+struct LocalFileHeader {
     path: String,
     is_deflated: bool,
-    /// The member's compression or encryption, if that is not supported.
+    /// Words for the member's unsupported compression or encryption, such as "a password"; `None` if it can be read.
     unread: Option<&'static str>,
-    /// The checksum of the member. It and the packed `size` are `None` if they follow the data.
+    /// The CRC-32 of the file in the zip archive. It and the compressed `size` are `None` if they are stored after the
+    /// file's data, and not in this header.
     crc: Option<u32>,
     size: Option<u64>,
 }
 
-impl Header {
+impl LocalFileHeader {
     /// Reads the header of the next member; `None` after the last member.
-    fn read(input: &mut Lookahead<impl Read>) -> io::Result<Option<Self>> {
+    fn read(input: &mut PeekableReader<impl Read>) -> io::Result<Option<Self>> {
         if input.peek(4)?.starts_with(CONTENTS) {
             return Ok(None);
         }
         let fixed = input.read_bytes(HEADER_LENGTH)?;
         if !fixed.starts_with(MEMBER) {
-            return Err(Damage::DATA.into());
+            return Err(DamagedArchiveError::DATA.into());
         }
         let short = |at: usize| usize::from(u16::from_le_bytes([fixed[at], fixed[at + 1]]));
         let (flags, method) = (short(6), short(8));
@@ -200,40 +201,43 @@ fn little_endian_u32(bytes: &[u8]) -> Option<u32> {
 }
 
 /// The packed size in the extra field of zip64, where it follows the unpacked one.
-fn zip64_packed_size(mut extra: &[u8]) -> Option<u64> {
-    while let [id_low, id_high, low, high, rest @ ..] = extra {
+fn zip64_packed_size(mut extra_field: &[u8]) -> Option<u64> {
+    while let [id_low, id_high, low, high, rest @ ..] = extra_field {
         if [*id_low, *id_high] == [1, 0] {
             return rest.get(8..)?.first_chunk().copied().map(u64::from_le_bytes);
         }
-        extra = rest.get(usize::from(u16::from_le_bytes([*low, *high]))..)?;
+        extra_field = rest.get(usize::from(u16::from_le_bytes([*low, *high]))..)?;
     }
     None
 }
 
 /// Reads the descriptor after a member's data, and returns its checksum. Its signature is optional, and only the next
 /// signature shows whether its sizes have four bytes or eight.
-fn read_descriptor_checksum(input: &mut Lookahead<impl Read>) -> io::Result<u32> {
+fn read_data_descriptor_checksum(input: &mut PeekableReader<impl Read>) -> io::Result<u32> {
     let bytes = input.peek(LONGEST_DESCRIPTOR)?;
     let start = if bytes.starts_with(DESCRIPTOR) { 4 } else { 0 };
     let is_next = |end: &usize| matches!(bytes.get(*end..end + 4), Some(MEMBER | CONTENTS));
     let end = [start + 12, start + 20].into_iter().find(is_next);
-    let (end, crc) = end.zip(little_endian_u32(&bytes[start..])).ok_or(Damage::CUT)?;
+    let (end, crc) = end
+        .zip(little_endian_u32(&bytes[start..]))
+        .ok_or(DamagedArchiveError::CUT)?;
     input.consume(end);
     Ok(crc)
 }
 
-/// The packed data of one member. Without a size, it ends at a descriptor that has the size so far.
-struct Data<'i, R> {
-    input: &'i mut Lookahead<R>,
+/// Reads the compressed data of one zip member. If its header has no size, the data ends at the first data descriptor
+/// whose size equals the number of bytes read.
+struct PackedMemberReader<'i, R> {
+    input: &'i mut PeekableReader<R>,
     size: Option<u64>,
     given: u64,
 }
 
-impl<R: Read> BufRead for Data<'_, R> {
+impl<R: Read> BufRead for PackedMemberReader<'_, R> {
     fn fill_buf(&mut self) -> io::Result<&[u8]> {
         let bytes = self.input.peek(LONGEST_DESCRIPTOR)?;
         if bytes.is_empty() {
-            return Err(Damage::CUT.into());
+            return Err(DamagedArchiveError::CUT.into());
         }
         let size = bytes.get(8..).and_then(little_endian_u32).map(u64::from);
         let length = match self.size {
@@ -250,7 +254,7 @@ impl<R: Read> BufRead for Data<'_, R> {
     }
 }
 
-impl<R: Read> Read for Data<'_, R> {
+impl<R: Read> Read for PackedMemberReader<'_, R> {
     fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
         let count = self.fill_buf()?.read(into)?;
         self.consume(count);
@@ -272,13 +276,13 @@ impl<R: Read> Read for ChecksumReader<'_, R> {
 }
 
 /// A buffer that can show a number of bytes without consuming them.
-struct Lookahead<R> {
+struct PeekableReader<R> {
     inner: R,
     bytes: Vec<u8>,
     at: usize,
 }
 
-impl<R: Read> Lookahead<R> {
+impl<R: Read> PeekableReader<R> {
     /// The next bytes, without consuming them: at least `count`, unless the input ends before.
     fn peek(&mut self, count: usize) -> io::Result<&[u8]> {
         if self.bytes.len() - self.at < count {
@@ -290,7 +294,11 @@ impl<R: Read> Lookahead<R> {
     }
 
     fn read_bytes(&mut self, count: usize) -> io::Result<Vec<u8>> {
-        let bytes = self.peek(count)?.get(..count).ok_or(Damage::CUT)?.to_vec();
+        let bytes = self
+            .peek(count)?
+            .get(..count)
+            .ok_or(DamagedArchiveError::CUT)?
+            .to_vec();
         self.consume(count);
         Ok(bytes)
     }
@@ -302,7 +310,7 @@ impl<R: Read> Lookahead<R> {
                 .len()
                 .min(usize::try_from(count).unwrap_or(usize::MAX));
             if step == 0 {
-                return Err(Damage::CUT.into());
+                return Err(DamagedArchiveError::CUT.into());
             }
             self.consume(step);
             count -= step as u64;

@@ -1,9 +1,9 @@
 //! Redacts the names of one snapshot. A standard word stays, and any other name gets a stand-in.
 
-use super::stand_ins::StandIns;
-use super::versions::{Images, Versions};
+use super::stand_ins::NamePlaceholders;
+use super::versions::{ImageRedactor, VersionRedactor};
 use crate::inventory::component::Component;
-use crate::inventory::labels::{DOKS_VERSION, HOSTNAME, OWNER_KIND, ROLE_PREFIX, Wanted};
+use crate::inventory::labels::{DOKS_VERSION, HOSTNAME, OWNER_KIND, ROLE_PREFIX, WantedMetadataKeys};
 use crate::inventory::observed::{Meta, Owner};
 use crate::inventory::release::Release;
 use crate::platforms;
@@ -52,7 +52,7 @@ const NAMESPACES: [&str; 6] = [
     "openshift-kube-proxy",
 ];
 
-/// Starts of the names of pods that run no component, though their namespace is a component's.
+/// The name prefixes of helper pods that run in a control plane component's namespace, but are not the component.
 const HELPER_POD_PREFIXES: [&str; 2] = ["installer", "revision-pruner"];
 
 const OWNER_KINDS: [&str; 6] = [
@@ -64,26 +64,26 @@ const OWNER_KINDS: [&str; 6] = [
     "Job",
 ];
 
-/// All stand-ins of one snapshot.
+/// Replaces the names, versions and images in a saved file with consistent placeholders.
 #[derive(Default)]
-pub(super) struct RedactedNames {
-    nodes: StandIns,
-    pub(super) pods: StandIns,
-    stems: StandIns,
-    containers: StandIns,
-    namespaces: StandIns,
-    owners: StandIns,
-    pub(super) leases: StandIns,
-    pub(super) operators: StandIns,
-    values: StandIns,
-    roles: StandIns,
-    pub(super) versions: Versions,
-    images: Images,
-    wanted: Wanted,
+pub(super) struct Redactor {
+    nodes: NamePlaceholders,
+    pub(super) pods: NamePlaceholders,
+    stems: NamePlaceholders,
+    containers: NamePlaceholders,
+    namespaces: NamePlaceholders,
+    owners: NamePlaceholders,
+    pub(super) leases: NamePlaceholders,
+    pub(super) operators: NamePlaceholders,
+    values: NamePlaceholders,
+    roles: NamePlaceholders,
+    pub(super) versions: VersionRedactor,
+    images: ImageRedactor,
+    wanted: WantedMetadataKeys,
 }
 
-impl RedactedNames {
-    pub(super) fn assign_numbers(&mut self) {
+impl Redactor {
+    pub(super) fn assign_placeholder_numbers(&mut self) {
         let Self {
             nodes,
             pods,
@@ -102,10 +102,10 @@ impl RedactedNames {
         for stand_ins in [
             nodes, pods, stems, containers, namespaces, owners, leases, operators, values, roles,
         ] {
-            stand_ins.assign_numbers();
+            stand_ins.assign_placeholder_numbers();
         }
-        versions.assign_numbers();
-        images.assign_numbers();
+        versions.assign_placeholder_numbers();
+        images.assign_placeholder_numbers();
     }
 
     pub(super) fn redact_version(&self, raw: Option<&str>) -> Option<String> {
@@ -115,9 +115,9 @@ impl RedactedNames {
     pub(super) fn redact_node_name(&self, name: &str) -> String {
         // A super node of TKE, and the nodes of some upgraders, are recognised by the start of their name.
         let start = Some("eklet-").filter(|start| name.starts_with(start));
-        match start.or_else(|| platforms::kept_name_prefix(name)) {
-            Some(start) => self.nodes.stand_in_for(&format!("{start}node"), name),
-            None => self.nodes.stand_in_for("node", name),
+        match start.or_else(|| platforms::node_name_prefix_kept_by_redaction(name)) {
+            Some(start) => self.nodes.placeholder_for(&format!("{start}node"), name),
+            None => self.nodes.placeholder_for("node", name),
         }
     }
 
@@ -125,22 +125,22 @@ impl RedactedNames {
         if NAMESPACES.contains(&name) {
             name.to_owned()
         } else {
-            self.namespaces.stand_in_for("namespace", name)
+            self.namespaces.placeholder_for("namespace", name)
         }
     }
 
-    pub(super) fn redact_value(&self, value: &str) -> String {
+    pub(super) fn redact_unless_well_known(&self, value: &str) -> String {
         if STANDARD_VALUES.contains(&value)
-            || platforms::is_kept_value(value)
+            || platforms::redaction_keeps_label_value(value)
             || Component::named(value).is_some()
         {
             value.to_owned()
         } else {
-            self.values.stand_in_for("value", value)
+            self.values.placeholder_for("value", value)
         }
     }
 
-    pub(super) fn redact_meta(&self, meta: &Meta, name: String) -> Meta {
+    pub(super) fn redact_meta(&self, meta: &Meta, redacted_name: String) -> Meta {
         let Meta {
             name: _,
             namespace,
@@ -157,7 +157,7 @@ impl RedactedNames {
             .collect();
         labels.sort();
         Meta {
-            name,
+            name: redacted_name,
             namespace: namespace.as_deref().map(|name| self.redact_namespace(name)),
             uid: None,
             resource_version: None,
@@ -172,14 +172,17 @@ impl RedactedNames {
         }
     }
 
-    /// The redacted value of an annotation. The kind of a machine's owner keeps its ending: `TalosControlPlane` becomes
-    /// `OtherControlPlane`.
+    /// The redacted value of an annotation. In Cluster API's annotation for the kind of a machine's owner, the kind's
+    /// suffix is kept: `TalosControlPlane` becomes `OtherControlPlane`.
     fn redact_annotation_value(&self, key: &str, value: &str) -> String {
         let is_kind = key == OWNER_KIND && !STANDARD_VALUES.contains(&value);
-        match is_kind.then(|| platforms::kept_owner_kind(value)).flatten() {
+        match is_kind
+            .then(|| platforms::owner_kind_suffix_kept_by_redaction(value))
+            .flatten()
+        {
             Some(ending) if ending == value => ending.to_owned(),
             Some(ending) => format!("Other{ending}"),
-            None => self.redact_value(value),
+            None => self.redact_unless_well_known(value),
         }
     }
 
@@ -187,7 +190,7 @@ impl RedactedNames {
     pub(super) fn redact_label(&self, (key, value): &(String, String)) -> Option<(String, String)> {
         let kept = match key.strip_prefix(ROLE_PREFIX) {
             Some(role) if STANDARD_VALUES.contains(&role) => key.clone(),
-            Some(role) => format!("{ROLE_PREFIX}{}", self.roles.stand_in_for("role", role)),
+            Some(role) => format!("{ROLE_PREFIX}{}", self.roles.placeholder_for("role", role)),
             None if self.wanted.label(key) => key.clone(),
             None => return None,
         };
@@ -196,7 +199,7 @@ impl RedactedNames {
         } else if let (DOKS_VERSION, Ok(version)) = (key.as_str(), value.parse()) {
             Release::of(&version).to_string()
         } else {
-            self.redact_value(value)
+            self.redact_unless_well_known(value)
         };
         Some((kept, value))
     }
@@ -204,21 +207,21 @@ impl RedactedNames {
     pub(super) fn redact_owner(&self, Owner { kind, name }: &Owner) -> Owner {
         let name = match kind.as_str() {
             "Node" => self.redact_node_name(name),
-            _ if platforms::is_kept_workload(name) => name.to_string(),
+            _ if platforms::redaction_keeps_workload_name(name) => name.to_string(),
             _ => self
                 .owners
-                .stand_in_for(component_prefix(name).unwrap_or("owner"), name),
+                .placeholder_for(component_that_name_starts_with(name).unwrap_or("owner"), name),
         };
-        Owner::new(known_word_or(&OWNER_KINDS, kind, "Other"), name)
+        Owner::new(text_if_known_or(&OWNER_KINDS, kind, "Other"), name)
     }
 
     pub(super) fn redact_image(&self, image: &str) -> String {
         self.images.redact(image, &self.versions)
     }
 
-    /// The stand-in for a pod's name. It keeps the component that the name starts with. Pods whose names differ only in
-    /// the node or the last part get the same prefix.
-    pub(super) fn redact_pod_name(&self, name: &str, node: Option<&str>) -> String {
+    /// The placeholder for a pod's name. A component name at its start stays. Pods whose names differ only in the node
+    /// name or after the last dash get the same prefix.
+    pub(super) fn redact_pod_name(&self, name: &str, node_name: Option<&str>) -> String {
         if Component::named(name).is_some() {
             return name.to_owned();
         }
@@ -226,32 +229,33 @@ impl RedactedNames {
             name.strip_prefix(errand)
                 .is_some_and(|rest| rest.starts_with('-'))
         });
-        let of_node = node.and_then(|node| name.strip_suffix(node)?.strip_suffix('-'));
+        let of_node = node_name.and_then(|node| name.strip_suffix(node)?.strip_suffix('-'));
         let stem = of_node
             .or_else(|| name.rsplit_once('-').map(|(stem, _)| stem))
             .unwrap_or(name);
-        let prefix = component_prefix(name).or(errand).unwrap_or("pod");
+        let prefix = component_that_name_starts_with(name).or(errand).unwrap_or("pod");
         self.pods
-            .stand_in_for(&self.stems.stand_in_for(prefix, stem), name)
+            .placeholder_for(&self.stems.placeholder_for(prefix, stem), name)
     }
 
     pub(super) fn redact_container_name(&self, name: &str) -> String {
         if Component::named(name).is_some() || name == "etcd" {
             name.to_owned()
         } else {
-            self.containers.stand_in_for("container", name)
+            self.containers.placeholder_for("container", name)
         }
     }
 }
 
-/// The text if it is one of the `known` words, and otherwise `other`.
-pub(super) fn known_word_or(known: &[&'static str], text: &str, other: &'static str) -> String {
-    let found = known.iter().find(|word| **word == text);
-    (*found.unwrap_or(&other)).to_owned()
+/// Returns `text` if it is one of `known_words`, and otherwise `fallback`.
+pub(super) fn text_if_known_or(known_words: &[&'static str], text: &str, fallback: &'static str) -> String {
+    let found = known_words.iter().find(|word| **word == text);
+    (*found.unwrap_or(&fallback)).to_owned()
 }
 
-/// The component that a name starts with, because pods are also recognised by name.
-fn component_prefix(name: &str) -> Option<&'static str> {
+/// The Kubernetes component that a name starts with, such as `kube-proxy`. Redaction keeps it, because pods are also
+/// recognised by name.
+fn component_that_name_starts_with(name: &str) -> Option<&'static str> {
     Component::PODS
         .into_iter()
         .map(Component::name)

@@ -1,36 +1,38 @@
 //! Everything that was read, rebuilt field by field, and the gaps without any text from a server or a file. A new field
 //! of an object must be handled here: none is copied unless it is named.
 
-use super::names::{RedactedNames, known_word_or};
-use super::stand_ins::StandIns;
-use super::versions::{redact_emulated_version, redact_runtime, redact_version_number};
+use super::names::{Redactor, text_if_known_or};
+use super::stand_ins::NamePlaceholders;
+use super::versions::{
+    redact_container_runtime_version, redact_emulated_version, redact_major_or_minor_number,
+};
 use crate::inventory::component::Component;
 use crate::inventory::daemon_set::DaemonSet;
 use crate::inventory::extras::{Budget, Controller, Extras};
-use crate::inventory::health::{NotRunning, Trouble};
-use crate::inventory::labels::is_known_taint;
+use crate::inventory::health::{NotRunningStatus, OperatorConditionText};
+use crate::inventory::labels::is_taint_with_known_meaning;
 use crate::inventory::observed::{
     ContainerStatus, Cut, Listing, Observed, ObservedContainer, ObservedLease, ObservedNode,
     ObservedOperator, ObservedPod, Owner, VersionAnswer,
 };
 use crate::inventory::read_gap::{Malformed, ReadFault, ReadGap, UnreadableObject};
 use crate::inventory::taint::Taint;
-use crate::platforms::kept_argument;
+use crate::platforms::apiserver_argument_kept_by_redaction;
 
 /// The redacted copy of everything that was read.
 pub(in crate::collect::save) fn redact(observed: &Observed) -> Observed {
-    let mut names = RedactedNames::default();
+    let mut names = Redactor::default();
     names.redact_observed(observed);
-    names.assign_numbers();
+    names.assign_placeholder_numbers();
     // The stand-in of a pod contains that of its stem, so the stems are numbered first.
-    names.pods = StandIns::default();
+    names.pods = NamePlaceholders::default();
     names.redact_observed(observed);
-    names.assign_numbers();
+    names.assign_placeholder_numbers();
     names.redact_observed(observed)
 }
 
-impl RedactedNames {
-    fn redact_extras(&self, extras: &Extras) -> Extras {
+impl Redactor {
+    fn redact_k0s_controllers_pdbs_and_errors(&self, extras: &Extras) -> Extras {
         let controller = |it: &Controller| Controller {
             name: self.redact_node_name(&it.name),
             hostname: self.redact_node_name(&it.hostname.to_ascii_lowercase()),
@@ -39,13 +41,19 @@ impl RedactedNames {
         };
         let budget = |it: &Budget| Budget {
             namespace: self.redact_namespace(&it.namespace),
-            name: match it.operator() {
-                Some(operator) => operator.budget_name(&self.redact_value(&it.name)),
-                None => self.redact_value(&it.name),
+            name: match it.operator_that_unblocks_eviction() {
+                Some(operator) => {
+                    operator.budget_name_with_prefix_and_suffix(&self.redact_unless_well_known(&it.name))
+                }
+                None => self.redact_unless_well_known(&it.name),
             },
             is_plain: it.is_plain,
             is_uncounted: it.is_uncounted,
-            overlaps: it.overlaps.iter().map(|name| self.redact_value(name)).collect(),
+            overlaps: it
+                .overlaps
+                .iter()
+                .map(|name| self.redact_unless_well_known(name))
+                .collect(),
             nodes: it.nodes.iter().map(|name| self.redact_node_name(name)).collect(),
         };
         Extras {
@@ -60,7 +68,7 @@ impl RedactedNames {
             failed: extras
                 .failed
                 .iter()
-                .map(|(list, fault)| (*list, fault_without_outside_text(fault)))
+                .map(|(list, fault)| (*list, fault_without_free_text(fault)))
                 .collect(),
         }
     }
@@ -92,17 +100,17 @@ impl RedactedNames {
             nodes: self.redact_listing(nodes, |node| self.redact_node(node)),
             pods: self.redact_listing(pods, |pod| self.redact_pod(pod)),
             leases: self.redact_listing(leases, |lease| self.redact_lease(lease)),
-            operators: self.redact_listing(operators, |operator| self.redact_operator(operator)),
+            operators: self.redact_listing(operators, |operator| self.redact_cluster_operator(operator)),
             kubectl: self.redact_version(kubectl.as_deref()),
             gaps: gaps.iter().map(|gap| self.redact_gap(gap)).collect(),
-            extras: self.redact_extras(extras),
+            extras: self.redact_k0s_controllers_pdbs_and_errors(extras),
         }
     }
 
-    fn redact_listing<T>(&self, listing: &Listing<T>, rebuild: impl Fn(&T) -> T) -> Listing<T> {
+    fn redact_listing<T>(&self, listing: &Listing<T>, redact_item: impl Fn(&T) -> T) -> Listing<T> {
         match listing {
             Listing::NotAsked => Listing::NotAsked,
-            Listing::Failed(fault) => Listing::Failed(fault_without_outside_text(fault)),
+            Listing::Failed(fault) => Listing::Failed(fault_without_free_text(fault)),
             Listing::Read {
                 items,
                 listed,
@@ -110,14 +118,14 @@ impl RedactedNames {
                 broken,
             } => {
                 let mut broken = broken.clone();
-                for object in broken.first_mut() {
+                for object in broken.kept_items_mut() {
                     *object = self.redact_unreadable_object(object);
                 }
                 Listing::Read {
-                    items: items.iter().map(rebuild).collect(),
+                    items: items.iter().map(redact_item).collect(),
                     listed: *listed,
                     cut: cut.as_ref().map(|cut| match cut {
-                        Cut::Fault(fault) => Cut::Fault(fault_without_outside_text(fault)),
+                        Cut::Fault(fault) => Cut::Fault(fault_without_free_text(fault)),
                         Cut::OnePage(_) => Cut::OnePage(None),
                     }),
                     broken,
@@ -132,8 +140,12 @@ impl RedactedNames {
             emulation,
             min_compatibility,
         } = answer;
-        let numbers =
-            |pair: &(String, String)| (redact_version_number(&pair.0), redact_version_number(&pair.1));
+        let numbers = |pair: &(String, String)| {
+            (
+                redact_major_or_minor_number(&pair.0),
+                redact_major_or_minor_number(&pair.1),
+            )
+        };
         VersionAnswer {
             git_version: self.versions.redact(git_version),
             emulation: emulation.as_ref().map(numbers),
@@ -170,15 +182,15 @@ impl RedactedNames {
             taints: taints.iter().map(|it| self.redact_taint(it)).collect(),
             ready: ready
                 .as_deref()
-                .map(|ready| known_word_or(&["True", "False"], ready, "Unknown")),
+                .map(|ready| text_if_known_or(&["True", "False"], ready, "Unknown")),
             kubelet_version: self.redact_version(kubelet_version.as_deref()),
-            runtime_version: runtime_version.as_deref().map(redact_runtime),
+            runtime_version: runtime_version.as_deref().map(redact_container_runtime_version),
             os: os
                 .as_deref()
-                .map(|os| known_word_or(&["linux", "windows"], os, "other")),
+                .map(|os| text_if_known_or(&["linux", "windows"], os, "other")),
             os_image: os_image
                 .as_deref()
-                .and_then(crate::inventory::platform::platform_prefix_of)
+                .and_then(crate::inventory::platform::os_image_prefix_identifying_platform)
                 .map(str::to_owned),
             hostname: hostname.as_deref().map(|name| self.redact_node_name(name)),
             images: images
@@ -190,15 +202,15 @@ impl RedactedNames {
 
     fn redact_taint(&self, Taint { key, value, effect }: &Taint) -> Taint {
         Taint {
-            key: if is_known_taint(key) {
+            key: if is_taint_with_known_meaning(key) {
                 key.clone()
             } else {
-                self.redact_value(key)
+                self.redact_unless_well_known(key)
             },
             value: if value.is_empty() {
                 String::new()
             } else {
-                self.redact_value(value)
+                self.redact_unless_well_known(value)
             },
             effect: *effect,
         }
@@ -217,9 +229,9 @@ impl RedactedNames {
         ObservedPod {
             meta: self.redact_meta(meta, name),
             node: node.as_deref().map(|name| self.redact_node_name(name)),
-            phase: phase
-                .as_deref()
-                .map(|phase| known_word_or(&["Running", "Pending", "Failed", "Succeeded"], phase, "Unknown")),
+            phase: phase.as_deref().map(|phase| {
+                text_if_known_or(&["Running", "Pending", "Failed", "Succeeded"], phase, "Unknown")
+            }),
             has_status: *has_status,
             containers: containers.iter().map(|it| self.redact_container(it)).collect(),
             statuses: statuses.as_ref().map(|statuses| {
@@ -252,11 +264,14 @@ impl RedactedNames {
             image,
             arguments: _,
         } = container;
-        let kept = container.kept_arguments();
+        let kept = container.arguments_safe_to_keep();
         ObservedContainer {
             name: self.redact_container_name(name),
             image: image.as_deref().map(|image| self.redact_image(image)),
-            arguments: kept.iter().map(|argument| redact_argument(argument)).collect(),
+            arguments: kept
+                .iter()
+                .map(|argument| redact_container_argument(argument))
+                .collect(),
         }
     }
 
@@ -281,21 +296,23 @@ impl RedactedNames {
             running: *running,
             terminated: *terminated,
             has_last_state: *has_last_state,
-            not_running: not_running.clone().map(NotRunning::with_known_reason_only),
+            not_running: not_running
+                .clone()
+                .map(NotRunningStatus::with_unknown_reason_redacted),
         }
     }
 
     fn redact_lease(&self, lease: &ObservedLease) -> ObservedLease {
         let ObservedLease { meta, renewed } = lease;
         ObservedLease {
-            meta: self.redact_meta(meta, self.leases.stand_in_for("apiserver", &meta.name)),
+            meta: self.redact_meta(meta, self.leases.placeholder_for("apiserver", &meta.name)),
             renewed: *renewed,
         }
     }
 
     /// The redacted `ClusterOperator`. Only the operator of a component keeps its name and version, because other
     /// operators' versions are not checked.
-    fn redact_operator(&self, operator: &ObservedOperator) -> ObservedOperator {
+    fn redact_cluster_operator(&self, operator: &ObservedOperator) -> ObservedOperator {
         let ObservedOperator {
             meta,
             versions,
@@ -306,10 +323,10 @@ impl RedactedNames {
         let name = if is_known {
             meta.name.clone()
         } else {
-            self.operators.stand_in_for("operator", &meta.name)
+            self.operators.placeholder_for("operator", &meta.name)
         };
         // An operator chooses its reasons freely, so they could reveal the name that is redacted.
-        let shared = |trouble: &Trouble| Trouble {
+        let shared = |trouble: &OperatorConditionText| OperatorConditionText {
             reason: trouble.reason.clone().filter(|_| is_known),
             message: None,
         };
@@ -326,14 +343,17 @@ impl RedactedNames {
     }
 }
 
-/// The redacted form of a container's argument that a snapshot keeps.
-fn redact_argument(argument: &str) -> String {
+/// Redacts a container's command-line argument for a saved file. `--emulated-version` with its version numbers, and the
+/// apiserver arguments that identify a platform, are kept.
+fn redact_container_argument(argument: &str) -> String {
     const FLAG: &str = "--emulated-version";
     match argument.strip_prefix(FLAG) {
         Some("") => FLAG.to_owned(),
         Some(value) if value.starts_with('=') => format!("{FLAG}={}", redact_emulated_version(&value[1..])),
         Some(_) => "other".to_owned(),
-        None if argument == "component" || kept_argument(argument).is_some() => argument.to_owned(),
+        None if argument == "component" || apiserver_argument_kept_by_redaction(argument).is_some() => {
+            argument.to_owned()
+        }
         None => redact_emulated_version(argument),
     }
 }
@@ -354,7 +374,7 @@ const STATUS_REASONS: [&str; 12] = [
     "Service Unavailable",
 ];
 
-impl RedactedNames {
+impl Redactor {
     pub(super) fn redact_unreadable_object(&self, object: &UnreadableObject) -> UnreadableObject {
         let UnreadableObject {
             namespace,
@@ -371,7 +391,7 @@ impl RedactedNames {
             name: object.name.as_deref().map(name),
             malformed: match malformed {
                 Malformed::Field { member, detail: _ } => Malformed::Field {
-                    member: known_word_or(&["metadata", "spec", "status"], member, "field"),
+                    member: text_if_known_or(&["metadata", "spec", "status"], member, "field"),
                     detail: None,
                 },
                 Malformed::Encoding { detail: _ } => Malformed::Encoding { detail: None },
@@ -393,11 +413,11 @@ impl RedactedNames {
                 resource: *resource,
                 namespace: namespace(within),
                 read: *read,
-                fault: fault_without_outside_text(fault),
+                fault: fault_without_free_text(fault),
             },
             ReadGap::DaemonSetPods { daemon_set, fault } => ReadGap::DaemonSetPods {
                 daemon_set: self.redact_daemon_set(daemon_set),
-                fault: fault_without_outside_text(fault),
+                fault: fault_without_free_text(fault),
             },
             ReadGap::OnePage { resource, at: _ } => ReadGap::OnePage {
                 resource: *resource,
@@ -408,7 +428,7 @@ impl RedactedNames {
                 sign: *sign,
             },
             ReadGap::TableLines { lines, not_utf8 } => ReadGap::TableLines {
-                lines: lines.with_only_total(),
+                lines: lines.with_total_but_no_items(),
                 not_utf8: *not_utf8,
             },
             ReadGap::ListFailed { at: _, message: _ } => ReadGap::ListFailed {
@@ -417,7 +437,7 @@ impl RedactedNames {
             },
             ReadGap::FilesSkipped { why, files } => ReadGap::FilesSkipped {
                 why: *why,
-                files: files.with_only_total(),
+                files: files.with_total_but_no_items(),
             },
             ReadGap::SavedNodesLost { listed: _, held: _ } => gap.clone(),
             ReadGap::UnlistedNodes {
@@ -431,7 +451,7 @@ impl RedactedNames {
             },
             ReadGap::SeveralServerVersions { answers } => {
                 let mut answers = answers.clone();
-                for answer in answers.first_mut() {
+                for answer in answers.kept_items_mut() {
                     *answer = (self.redact_version(answer.0.as_deref()), None);
                 }
                 ReadGap::SeveralServerVersions { answers }
@@ -442,7 +462,7 @@ impl RedactedNames {
                 objects,
             } => {
                 let mut objects = objects.clone();
-                for object in objects.first_mut() {
+                for object in objects.kept_items_mut() {
                     *object = self.redact_unreadable_object(object);
                 }
                 ReadGap::Unreadable {
@@ -455,8 +475,8 @@ impl RedactedNames {
     }
 }
 
-/// A fault without what a server or a file said in it.
-fn fault_without_outside_text(fault: &ReadFault) -> ReadFault {
+/// A copy of a read error without the free text from a server or a file, which could identify the cluster.
+fn fault_without_free_text(fault: &ReadFault) -> ReadFault {
     match fault {
         ReadFault::Status { code, reason, .. } => ReadFault::Status {
             code: *code,

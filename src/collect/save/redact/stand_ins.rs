@@ -3,16 +3,17 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-/// The stand-ins of one kind of name.
+/// The numbered placeholders, such as `node-01`, that replace the names of one kind in a redacted file.
 #[derive(Default)]
-pub(super) struct StandIns {
-    /// The names of each prefix, numbered once all are known.
+pub(super) struct NamePlaceholders {
+    /// For each placeholder prefix, the original names and their indexes. The indexes are assigned once all names are known.
     known: RefCell<BTreeMap<String, BTreeMap<String, usize>>>,
 }
 
-impl StandIns {
-    /// The index of a name among those with its prefix, and their number. Valid after all names were added.
-    pub(super) fn index_and_count(&self, prefix: &str, name: &str) -> (usize, usize) {
+impl NamePlaceholders {
+    /// Registers a name, and returns its index among the names with this placeholder prefix, and how many there are.
+    /// The result is valid only after all names were registered and numbered.
+    pub(super) fn register_name_and_get_index_and_total(&self, prefix: &str, name: &str) -> (usize, usize) {
         let mut known = self.known.borrow_mut();
         if let Some(names) = known.get(prefix)
             && let Some(place) = names.get(name)
@@ -24,15 +25,15 @@ impl StandIns {
         (0, names.len())
     }
 
-    /// The stand-in for a name: the prefix and the name's number, such as `node-01`.
-    pub(super) fn stand_in_for(&self, prefix: &str, name: &str) -> String {
-        let (place, many) = self.index_and_count(prefix, name);
+    /// The placeholder for a name: the prefix and the name's number, such as `node-01`.
+    pub(super) fn placeholder_for(&self, prefix: &str, name: &str) -> String {
+        let (place, many) = self.register_name_and_get_index_and_total(prefix, name);
         let width = many.to_string().len();
         format!("{prefix}-{:0width$}", place + 1)
     }
 
-    /// Numbers the names that are known by now, in their order.
-    pub(super) fn assign_numbers(&mut self) {
+    /// Numbers the names that were registered so far, in their sort order.
+    pub(super) fn assign_placeholder_numbers(&mut self) {
         for names in self.known.get_mut().values_mut() {
             for (number, place) in names.values_mut().enumerate() {
                 *place = number;

@@ -2,10 +2,10 @@
 //! an image keeps the name of its component and the version in its tag. Of any other suffix only the fact that there is
 //! one stays. Hashes, registries and all other names are removed.
 
-use super::stand_ins::StandIns;
-use crate::inventory::image::Reference;
-use crate::inventory::platform::{has_commit_hash, version_suffixes};
-use crate::inventory::release::vendors_suffix;
+use super::stand_ins::NamePlaceholders;
+use crate::inventory::image::ImageReference;
+use crate::inventory::platform::{has_commit_hash, platform_suffixes_in_version};
+use crate::inventory::release::vendor_suffix;
 use crate::inventory::version::Version;
 
 /// The text that replaces a version which cannot be parsed.
@@ -14,29 +14,31 @@ const UNREADABLE: &str = "unreadable";
 /// The part of a kubelet version that marks a node of virtual-kubelet.
 const VIRTUAL_KUBELET: &str = "-vk-";
 
-/// Container runtimes whose versions are judged.
+/// The container runtimes whose versions are checked. Redaction keeps their names.
 const RUNTIMES: [&str; 3] = ["docker", "containerd", "cri-o"];
 
 /// Redacts the versions of one snapshot, and keeps different versions distinct.
 #[derive(Default)]
-pub(super) struct Versions(StandIns);
+pub(super) struct VersionRedactor(NamePlaceholders);
 
-impl Versions {
-    /// A version without private suffixes.
+impl VersionRedactor {
+    /// Redacts a version: its numbers and the suffixes of known platforms stay, and any other suffix is replaced.
     pub(super) fn redact(&self, raw: &str) -> String {
-        let Some(numbers) = leading_numbers(raw) else {
-            let (place, _) = self.0.index_and_count(UNREADABLE, raw);
+        let Some(numbers) = leading_dotted_numbers(raw) else {
+            let (place, _) = self.0.register_name_and_get_index_and_total(UNREADABLE, raw);
             return with_distinguishing_suffix(UNREADABLE, place);
         };
         // A pre-release is public, and changes the answer.
         let version = raw
             .parse::<Version>()
             .ok()
-            .filter(|it| it.suffix() == &raw[numbers.len()..]);
-        let numbers = version.map_or(numbers, |it| &raw[..raw.len() - vendors_suffix(&it).len()]);
+            .filter(|it| it.suffix_after_numbers() == &raw[numbers.len()..]);
+        let numbers = version.map_or(numbers, |it| &raw[..raw.len() - vendor_suffix(&it).len()]);
         let rest = &raw[numbers.len()..];
         let mut rebuilt = numbers.to_owned();
-        for suffix in version_suffixes(raw).chain([VIRTUAL_KUBELET, crate::platforms::others::TKE_BUILD]) {
+        for suffix in
+            platform_suffixes_in_version(raw).chain([VIRTUAL_KUBELET, crate::platforms::others::TKE_BUILD])
+        {
             if let Some(at) = rest.find(suffix)
                 && !rebuilt.contains(suffix)
             {
@@ -47,7 +49,9 @@ impl Versions {
             }
         }
         if rebuilt == numbers && has_commit_hash(raw) {
-            let (place, _) = self.0.index_and_count(&format!("{numbers}+"), raw);
+            let (place, _) = self
+                .0
+                .register_name_and_get_index_and_total(&format!("{numbers}+"), raw);
             return format!("{numbers}+{:07x}", place + 1);
         }
         // A vendor's build gets other commands than a release of Kubernetes.
@@ -56,53 +60,53 @@ impl Versions {
         {
             rebuilt = format!("{numbers}{mark}build");
         }
-        let (place, _) = self.0.index_and_count(&rebuilt, raw);
+        let (place, _) = self.0.register_name_and_get_index_and_total(&rebuilt, raw);
         with_distinguishing_suffix(&rebuilt, place)
     }
 
-    /// Numbers the stand-ins of all values that were seen so far, in their sort order.
-    pub(super) fn assign_numbers(&mut self) {
-        self.0.assign_numbers();
+    /// Numbers the placeholders of all versions that were redacted so far, in their sort order.
+    pub(super) fn assign_placeholder_numbers(&mut self) {
+        self.0.assign_placeholder_numbers();
     }
 
     /// Redacts the version in an image's tag, which has `_` instead of `+`.
-    fn redact_tag(&self, tag: &str) -> String {
+    fn redact_image_tag(&self, tag: &str) -> String {
         self.redact(&tag.replace('_', "+")).replace('+', "_")
     }
 }
 
 /// Appends `-b2`, `-b3` and so on to versions that are equal after redaction. The first of them stays unchanged.
-fn with_distinguishing_suffix(rebuilt: &str, place: usize) -> String {
-    match place {
-        0 => rebuilt.to_owned(),
-        place => format!("{rebuilt}-b{}", place + 1),
+fn with_distinguishing_suffix(redacted_version: &str, duplicate_index: usize) -> String {
+    match duplicate_index {
+        0 => redacted_version.to_owned(),
+        place => format!("{redacted_version}-b{}", place + 1),
     }
 }
 
-fn leading_numbers(raw: &str) -> Option<&str> {
-    let mut end = usize::from(raw.starts_with('v'));
+fn leading_dotted_numbers(version: &str) -> Option<&str> {
+    let mut end = usize::from(version.starts_with('v'));
     let mut parts = 0;
     loop {
-        let digits = raw[end..].bytes().take_while(u8::is_ascii_digit).count();
+        let digits = version[end..].bytes().take_while(u8::is_ascii_digit).count();
         if digits == 0 {
             break;
         }
         end += digits;
         parts += 1;
-        if !raw[end..].starts_with('.') || !raw[end + 1..].starts_with(|c: char| c.is_ascii_digit()) {
+        if !version[end..].starts_with('.') || !version[end + 1..].starts_with(|c: char| c.is_ascii_digit()) {
             break;
         }
         end += 1;
     }
-    (parts >= 2).then_some(&raw[..end])
+    (parts >= 2).then_some(&version[..end])
 }
 
 /// The redacted version of a container runtime: only its kind and the numbers stay.
-pub(super) fn redact_runtime(raw: &str) -> String {
+pub(super) fn redact_container_runtime_version(raw: &str) -> String {
     let (kind, version) = raw.split_once("://").unwrap_or((raw, ""));
     match (
         RUNTIMES.into_iter().find(|known| *known == kind),
-        leading_numbers(version),
+        leading_dotted_numbers(version),
     ) {
         (Some(kind), Some(numbers)) => format!("{kind}://{numbers}"),
         (Some(kind), None) => format!("{kind}://{UNREADABLE}"),
@@ -111,7 +115,7 @@ pub(super) fn redact_runtime(raw: &str) -> String {
 }
 
 /// The redacted major or minor number of a `/version` answer: only the digits and a `+` stay.
-pub(super) fn redact_version_number(raw: &str) -> String {
+pub(super) fn redact_major_or_minor_number(raw: &str) -> String {
     raw.chars().filter(|c| c.is_ascii_digit() || *c == '+').collect()
 }
 
@@ -120,7 +124,7 @@ pub(super) fn redact_emulated_version(raw: &str) -> String {
     let parts = raw.split(',').map(|part| {
         let (of, version) = part.split_once('=').unwrap_or(("", part));
         let version = version.trim_matches(['"', '\'']);
-        let version = match leading_numbers(version) {
+        let version = match leading_dotted_numbers(version) {
             Some(numbers) => numbers,
             None if version.is_empty() => "",
             None => UNREADABLE,
@@ -139,14 +143,14 @@ const REGISTRY: &str = "registry.example";
 
 /// Redacts the image references of one snapshot, and keeps different images distinct.
 #[derive(Default)]
-pub(super) struct Images {
-    others: StandIns,
-    digests: StandIns,
+pub(super) struct ImageRedactor {
+    others: NamePlaceholders,
+    digests: NamePlaceholders,
 }
 
-impl Images {
+impl ImageRedactor {
     /// The redacted image reference, without the registry and the path that show its owner.
-    pub(super) fn redact(&self, raw: &str, versions: &Versions) -> String {
+    pub(super) fn redact(&self, raw: &str, versions: &VersionRedactor) -> String {
         if raw.is_empty() {
             return String::new();
         }
@@ -155,14 +159,17 @@ impl Images {
         if raw.starts_with("sha256:") {
             return self.redact_digest(raw);
         }
-        let reference = Reference::parse(raw);
+        let reference = ImageReference::parse(raw);
         let mut image = match reference.known_path() {
             Some(known) => format!("{REGISTRY}/{known}"),
-            None => format!("{REGISTRY}/{}", self.others.stand_in_for("image", reference.path)),
+            None => format!(
+                "{REGISTRY}/{}",
+                self.others.placeholder_for("image", reference.path)
+            ),
         };
         if let Some(tag) = reference.tag {
             image.push(':');
-            image.push_str(&versions.redact_tag(tag));
+            image.push_str(&versions.redact_image_tag(tag));
         }
         if let Some(digest) = reference.digest {
             image.push('@');
@@ -171,14 +178,14 @@ impl Images {
         image
     }
 
-    /// Numbers the stand-ins of all values that were seen so far, in their sort order.
-    pub(super) fn assign_numbers(&mut self) {
-        self.others.assign_numbers();
-        self.digests.assign_numbers();
+    /// Numbers the placeholders of all images and digests that were redacted so far, in their sort order.
+    pub(super) fn assign_placeholder_numbers(&mut self) {
+        self.others.assign_placeholder_numbers();
+        self.digests.assign_placeholder_numbers();
     }
 
     fn redact_digest(&self, raw: &str) -> String {
-        let (place, _) = self.digests.index_and_count("", raw);
+        let (place, _) = self.digests.register_name_and_get_index_and_total("", raw);
         format!("sha256:{:064x}", place + 1)
     }
 }
@@ -205,7 +212,7 @@ mod tests {
             ("acme-v1.36.2", UNREADABLE),
             ("", UNREADABLE),
         ] {
-            assert_eq!(Versions::default().redact(raw), kept, "{raw}");
+            assert_eq!(VersionRedactor::default().redact(raw), kept, "{raw}");
             let minor = |text: &str| text.parse::<Version>().ok().map(|version| version.release());
             assert_eq!(
                 minor(raw).map(|it| (it.minor, it.patch)),
@@ -216,7 +223,7 @@ mod tests {
 
     #[test]
     fn versions_that_differ_in_what_is_gone_stay_apart() {
-        let mut versions = Versions::default();
+        let mut versions = VersionRedactor::default();
         let all = || {
             [
                 "v1.36.2-acme.1",
@@ -230,7 +237,7 @@ mod tests {
         for raw in all() {
             versions.redact(raw);
         }
-        versions.assign_numbers();
+        versions.assign_placeholder_numbers();
         let rebuilt = all().map(|raw| versions.redact(raw));
         assert_eq!(
             rebuilt,
@@ -247,8 +254,11 @@ mod tests {
 
     #[test]
     fn runtimes_and_emulation_keep_their_numbers() {
-        assert_eq!(redact_runtime("containerd://1.7.2-acme1"), "containerd://1.7.2");
-        assert_eq!(redact_runtime("acme://1.7"), UNREADABLE);
+        assert_eq!(
+            redact_container_runtime_version("containerd://1.7.2-acme1"),
+            "containerd://1.7.2"
+        );
+        assert_eq!(redact_container_runtime_version("acme://1.7"), UNREADABLE);
         assert_eq!(
             redact_emulated_version("other=2.1,kube=1.36"),
             "other=2.1,kube=1.36"
@@ -258,6 +268,6 @@ mod tests {
             "other=2.1,1.36"
         );
         assert_eq!(redact_emulated_version("$(ACME)"), UNREADABLE);
-        assert_eq!(redact_version_number("27+acme"), "27+");
+        assert_eq!(redact_major_or_minor_number("27+acme"), "27+");
     }
 }

@@ -11,7 +11,7 @@ pub(crate) const MAGIC: &[u8; 4] = b"k8s\0";
 /// broken stream.
 const LARGEST: u64 = 8 << 20;
 
-/// A part of a list, in the order in which the server sent it.
+/// A part of a protobuf list response: its kind, its metadata or one item, in the order in which the server sent them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
     /// The kind in the envelope, such as `NodeList`.
@@ -20,7 +20,7 @@ pub enum Part {
     Item(Bytes),
 }
 
-/// Why a body is not a complete list.
+/// Why a response body is not a complete Kubernetes list in protobuf.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BrokenList {
     /// The body does not start like protobuf of Kubernetes.
@@ -34,9 +34,9 @@ pub enum BrokenList {
     Cut(u64),
 }
 
-/// The position of the reader.
+/// Which section of a protobuf list response the reader is in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Position {
+enum ResponseSection {
     Magic,
     Envelope,
     /// Inside the list that the envelope wraps, of which this many bytes are left.
@@ -46,19 +46,19 @@ enum Position {
 #[derive(Debug)]
 pub struct ListReader {
     buffer: BytesMut,
-    at: Position,
+    at: ResponseSection,
     skip: u64,
     consumed: u64,
     seen_list: bool,
 }
 
-/// The header of a field.
-struct FieldHeader {
+/// The header of a protobuf field: its number, its wire type and its length.
+struct ProtobufFieldHeader {
     field: u64,
     wire: u8,
-    /// The size of the header itself.
+    /// The length of this header in bytes.
     size: u64,
-    /// The size of the content.
+    /// The length in bytes of the field's content, which follows this header.
     length: u64,
 }
 
@@ -66,7 +66,7 @@ impl Default for ListReader {
     fn default() -> Self {
         Self {
             buffer: BytesMut::new(),
-            at: Position::Magic,
+            at: ResponseSection::Magic,
             skip: 0,
             consumed: 0,
             seen_list: false,
@@ -86,12 +86,12 @@ impl ListReader {
         self.buffer.extend_from_slice(chunk);
     }
 
-    /// How many bytes are buffered because their part is not complete yet.
+    /// How many bytes are buffered and not yet returned, such as those of an incomplete item.
     pub fn held(&self) -> usize {
         self.buffer.len()
     }
 
-    /// The next part, or `None` if more bytes are needed.
+    /// The list's kind, its metadata or its next item, whichever comes next; `None` if more bytes are needed.
     pub fn part(&mut self) -> Result<Option<Part>, BrokenList> {
         loop {
             if self.skip > 0 {
@@ -103,7 +103,7 @@ impl ListReader {
                 }
             }
             match self.at {
-                Position::Magic => {
+                ResponseSection::Magic => {
                     if self.buffer.len() < MAGIC.len() {
                         return Ok(None);
                     }
@@ -111,9 +111,9 @@ impl ListReader {
                         return Err(BrokenList::Magic);
                     }
                     self.consume(MAGIC.len() as u64);
-                    self.at = Position::Envelope;
+                    self.at = ResponseSection::Envelope;
                 }
-                Position::Envelope => {
+                ResponseSection::Envelope => {
                     let Some(head) = self.peek_field_header()? else {
                         return Ok(None);
                     };
@@ -122,20 +122,20 @@ impl ListReader {
                             let Some(bytes) = self.take_field_content(&head)? else {
                                 return Ok(None);
                             };
-                            if let Some(kind) = type_meta_kind(&bytes) {
+                            if let Some(kind) = kind_in_encoded_type_meta(&bytes) {
                                 return Ok(Some(Part::Kind(kind)));
                             }
                         }
                         (2, LENGTH) => {
                             self.consume(head.size);
                             self.seen_list = true;
-                            self.at = Position::List(head.length);
+                            self.at = ResponseSection::List(head.length);
                         }
                         _ => self.skip_field(&head),
                     }
                 }
-                Position::List(0) => self.at = Position::Envelope,
-                Position::List(left) => {
+                ResponseSection::List(0) => self.at = ResponseSection::Envelope,
+                ResponseSection::List(left) => {
                     let Some(head) = self.peek_field_header()? else {
                         return Ok(None);
                     };
@@ -147,11 +147,11 @@ impl ListReader {
                         let Some(bytes) = self.take_field_content(&head)? else {
                             return Ok(None);
                         };
-                        self.at = Position::List(left - whole);
+                        self.at = ResponseSection::List(left - whole);
                         let part = if head.field == 1 { Part::Meta } else { Part::Item };
                         return Ok(Some(part(bytes)));
                     }
-                    self.at = Position::List(left - whole);
+                    self.at = ResponseSection::List(left - whole);
                     self.skip_field(&head);
                 }
             }
@@ -160,8 +160,10 @@ impl ListReader {
 
     /// An error if the body ended before its list did.
     pub fn finish(&self) -> Result<(), BrokenList> {
-        let whole =
-            self.at == Position::Envelope && self.seen_list && self.buffer.is_empty() && self.skip == 0;
+        let whole = self.at == ResponseSection::Envelope
+            && self.seen_list
+            && self.buffer.is_empty()
+            && self.skip == 0;
         if whole {
             Ok(())
         } else {
@@ -175,13 +177,13 @@ impl ListReader {
         self.buffer.split_to(count).freeze()
     }
 
-    fn skip_field(&mut self, head: &FieldHeader) {
+    fn skip_field(&mut self, head: &ProtobufFieldHeader) {
         self.consume(head.size);
         self.skip = head.length;
     }
 
-    /// The content of a field, or `None` if it is not complete yet.
-    fn take_field_content(&mut self, head: &FieldHeader) -> Result<Option<Bytes>, BrokenList> {
+    /// Removes a protobuf field from the buffer and returns its content; `None` if it has not fully arrived yet.
+    fn take_field_content(&mut self, head: &ProtobufFieldHeader) -> Result<Option<Bytes>, BrokenList> {
         if head.length > LARGEST {
             return Err(BrokenList::Encoding(self.consumed));
         }
@@ -192,7 +194,7 @@ impl ListReader {
         Ok(Some(self.consume(head.length)))
     }
 
-    fn peek_field_header(&self) -> Result<Option<FieldHeader>, BrokenList> {
+    fn peek_field_header(&self) -> Result<Option<ProtobufFieldHeader>, BrokenList> {
         let broken = BrokenList::Encoding(self.consumed);
         let mut bytes = &self.buffer[..];
         let Some(key) = read_varint(&mut bytes, broken)? else {
@@ -213,7 +215,7 @@ impl ListReader {
                 length = value;
             }
         }
-        Ok(Some(FieldHeader {
+        Ok(Some(ProtobufFieldHeader {
             field: key >> 3,
             wire,
             size: (self.buffer.len() - bytes.len()) as u64,
@@ -227,7 +229,7 @@ const FIXED64: u8 = 1;
 const LENGTH: u8 = 2;
 const FIXED32: u8 = 5;
 
-/// A varint, or `None` if it is not complete yet.
+/// Reads a protobuf varint and advances `bytes` past it; `None` if it has not fully arrived yet.
 fn read_varint(bytes: &mut &[u8], error_if_invalid: BrokenList) -> Result<Option<u64>, BrokenList> {
     let end = bytes.iter().take(10).position(|byte| byte & 0x80 == 0);
     match end {
@@ -238,7 +240,7 @@ fn read_varint(bytes: &mut &[u8], error_if_invalid: BrokenList) -> Result<Option
 }
 
 /// The `kind` of an encoded `TypeMeta`, which is its field 2; `None` if it is empty or invalid.
-fn type_meta_kind(bytes: &Bytes) -> Option<Bytes> {
+fn kind_in_encoded_type_meta(bytes: &Bytes) -> Option<Bytes> {
     #[derive(Clone, PartialEq, prost::Message)]
     struct TypeMeta {
         #[prost(bytes = "bytes", tag = "2")]

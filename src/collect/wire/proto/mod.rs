@@ -11,13 +11,13 @@ use prost::encoding::{WireType, decode_key, decode_varint};
 use serde::de::DeserializeOwned;
 
 use super::objects;
-use super::read::{Encoded, Members, SeenPod, non_empty_string, undecodable_object_error};
-use crate::inventory::labels::Wanted;
+use super::read::{DecodedPod, Encoded, EncodedObject, non_empty_string, undecodable_object_error};
+use crate::inventory::labels::WantedMetadataKeys;
 use crate::inventory::observed::{ObservedLease, ObservedNode};
 use crate::inventory::read_gap::UnreadableObject;
 
-/// The most protobuf fields in one object, enough for several megabytes. A field of two bytes may become a struct of a
-/// hundred, so the number is limited.
+/// The most protobuf fields that are accepted in one object, enough for several megabytes. The limit protects memory,
+/// because a field of two bytes may decode to a struct of a hundred bytes.
 const MAX_FIELDS: usize = 50_000;
 
 /// An object of at most this many bytes cannot have more than `MAX_FIELDS` fields, so its fields are not counted.
@@ -33,17 +33,21 @@ impl Encoded for Bytes {
     }
 }
 
-pub fn node(bytes: Bytes, wanted: &Wanted) -> Result<ObservedNode, Box<UnreadableObject>> {
-    members(bytes)?.node(wanted).map(|seen| seen.node)
+pub fn node(bytes: Bytes, wanted: &WantedMetadataKeys) -> Result<ObservedNode, Box<UnreadableObject>> {
+    split_object(bytes)?.decode_node(wanted).map(|seen| seen.node)
 }
 
-/// Decodes a Pod; `hosted` is the namespace of `-n`.
-pub fn pod(bytes: Bytes, wanted: &Wanted, hosted: Option<&str>) -> Result<SeenPod, Box<UnreadableObject>> {
-    members(bytes)?.pod(wanted, hosted)
+/// Decodes a Pod from protobuf. `hosted` is the namespace of a hosted control plane, from `-n`.
+pub fn pod(
+    bytes: Bytes,
+    wanted: &WantedMetadataKeys,
+    hosted: Option<&str>,
+) -> Result<DecodedPod, Box<UnreadableObject>> {
+    split_object(bytes)?.decode_pod(wanted, hosted)
 }
 
 pub fn lease(bytes: Bytes) -> Result<Option<ObservedLease>, Box<UnreadableObject>> {
-    members(bytes)?.lease().map(|seen| seen.identity)
+    split_object(bytes)?.decode_lease().map(|seen| seen.identity)
 }
 
 /// The token of the next page and the resource version, from the metadata of a list.
@@ -57,15 +61,15 @@ pub fn list_meta(bytes: Bytes) -> Result<(Option<String>, Option<String>), prost
 
 /// The reason and the message of an error of the API; `None` if the body is something else.
 pub fn refusal(body: &[u8]) -> Option<(Option<String>, Option<String>)> {
-    let status = objects::Status::decode(object_without_envelope(body)?).ok()?;
+    let status = objects::Status::decode(strip_protobuf_envelope(body)?).ok()?;
     Some((
         non_empty_string(&status.reason),
         non_empty_string(&status.message),
     ))
 }
 
-/// A single object without the envelope that a server puts around it.
-pub(crate) fn object_without_envelope(body: &[u8]) -> Option<Bytes> {
+/// The protobuf of the object in a response body, without the `k8s\0` prefix and the `runtime.Unknown` envelope around it.
+pub(crate) fn strip_protobuf_envelope(body: &[u8]) -> Option<Bytes> {
     #[derive(Clone, PartialEq, Message)]
     struct Unknown {
         #[prost(bytes = "bytes", tag = "2")]
@@ -74,8 +78,8 @@ pub(crate) fn object_without_envelope(body: &[u8]) -> Option<Bytes> {
     Some(Unknown::decode(body.strip_prefix(list::MAGIC)?).ok()?.raw)
 }
 
-/// Splits an object into its members, which have the same numbers in all kinds.
-pub(crate) fn members(bytes: Bytes) -> Result<Members<Bytes>, Box<UnreadableObject>> {
+/// Splits a protobuf object into its `metadata`, `spec` and `status`, which have the same field numbers in all kinds.
+pub(crate) fn split_object(bytes: Bytes) -> Result<EncodedObject<Bytes>, Box<UnreadableObject>> {
     #[derive(Clone, PartialEq, Message)]
     struct Object {
         #[prost(bytes = "bytes", tag = "1")]
@@ -100,15 +104,15 @@ pub(crate) fn members(bytes: Bytes) -> Result<Members<Bytes>, Box<UnreadableObje
         }
         return Err(broken);
     }
-    Ok(Members {
+    Ok(EncodedObject {
         metadata: Some(object.metadata),
         spec: Some(object.spec),
         status: Some(object.status),
     })
 }
 
-/// The number of fields in a message, down to that depth.
-fn count_fields(mut bytes: &[u8], depth: u32) -> usize {
+/// The number of fields in a protobuf message, including those of messages nested up to `max_depth` levels.
+fn count_fields(mut bytes: &[u8], max_depth: u32) -> usize {
     let mut fields = 0;
     while let Ok((_, wire_type)) = decode_key(&mut bytes) {
         fields += 1;
@@ -125,8 +129,8 @@ fn count_fields(mut bytes: &[u8], depth: u32) -> usize {
         else {
             break;
         };
-        if depth > 0 && wire_type == WireType::LengthDelimited {
-            fields += count_fields(content, depth - 1);
+        if max_depth > 0 && wire_type == WireType::LengthDelimited {
+            fields += count_fields(content, max_depth - 1);
         }
         bytes.advance(content.len());
     }

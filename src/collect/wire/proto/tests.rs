@@ -3,10 +3,10 @@ use std::assert_matches;
 use bytes::Bytes;
 
 use super::*;
-use crate::collect::wire::SeenPod;
-use crate::inventory::labels::Wanted;
+use crate::collect::wire::DecodedPod;
+use crate::inventory::labels::WantedMetadataKeys;
 use crate::inventory::observed::{ContainerStatus, Meta, ObservedContainer, ObservedNode, Owner};
-use crate::inventory::os_image::{OsImage, Release};
+use crate::inventory::os_image::{OsImage, OsOrKernelVersion};
 use crate::inventory::read_gap::Malformed;
 use crate::inventory::taint::Taint;
 
@@ -85,7 +85,7 @@ fn a_node_keeps_what_is_read_of_it() {
         ),
     ]);
     let bytes = message(&[field(1, metadata), field(2, spec), field(3, status)]);
-    let node = node(bytes.into(), &Wanted::default()).unwrap();
+    let node = node(bytes.into(), &WantedMetadataKeys::default()).unwrap();
     assert_eq!(
         node,
         ObservedNode {
@@ -111,7 +111,7 @@ fn a_node_keeps_what_is_read_of_it() {
             os_image: Some("Talos".to_owned()),
             system: OsImage::parse("Talos (v1.7)"),
             laptop_image: None,
-            kernel: Some(Release::new(6, 6)),
+            kernel: Some(OsOrKernelVersion::new(6, 6)),
             is_of_kind: false,
             hostname: Some("host1".to_owned()),
             images: vec![vec![
@@ -162,10 +162,14 @@ fn a_component_pod_keeps_what_is_read_of_it() {
         field(8, died),
         field(9, "BestEffort"),
     ]);
-    let pod = pod(pod_bytes(&container, &status), &Wanted::default(), None)
-        .unwrap()
-        .kept()
-        .unwrap();
+    let pod = pod(
+        pod_bytes(&container, &status),
+        &WantedMetadataKeys::default(),
+        None,
+    )
+    .unwrap()
+    .kept()
+    .unwrap();
     assert!(pod.meta.deleting && pod.has_status);
     assert_eq!(pod.meta.owner, Some(Owner::new("DaemonSet", "kube-proxy")));
     assert_eq!(
@@ -201,10 +205,10 @@ fn other_pods_are_passed_over_and_bare_ones_are_not() {
         field(1, field(1, "app")),
         field(2, field(2, field(2, "r.io/app:1"))),
     ]);
-    let seen = pod(other.into(), &Wanted::default(), None).unwrap();
-    assert_matches!(seen, SeenPod::PassedOver { meta, .. } if meta.name == "app");
+    let seen = pod(other.into(), &WantedMetadataKeys::default(), None).unwrap();
+    assert_matches!(seen, DecodedPod::PassedOver { meta, .. } if meta.name == "app");
     let bare = message(&[field(1, field(1, "app"))]);
-    let error = pod(bare.into(), &Wanted::default(), None).unwrap_err();
+    let error = pod(bare.into(), &WantedMetadataKeys::default(), None).unwrap_err();
     assert_eq!(
         (error.name.as_deref(), error.malformed),
         (Some("app"), Malformed::NoContainers)
@@ -214,7 +218,10 @@ fn other_pods_are_passed_over_and_bare_ones_are_not() {
 #[test]
 fn an_empty_text_is_absent_and_a_broken_one_takes_nothing_away() {
     let bytes = pod_bytes(&message(&[field(1, b"\xff"), field(2, "")]), &[]);
-    let pod = pod(bytes, &Wanted::default(), None).unwrap().kept().unwrap();
+    let pod = pod(bytes, &WantedMetadataKeys::default(), None)
+        .unwrap()
+        .kept()
+        .unwrap();
     assert_eq!(pod.containers[0].name, "\u{fffd}");
     assert_eq!(
         (pod.containers[0].image.as_ref(), pod.phase, pod.statuses),
@@ -238,7 +245,7 @@ fn a_lease_tells_its_renewal() {
 
 #[test]
 fn what_does_not_decode_is_an_error_that_names_it_where_it_can() {
-    let error = |bytes: Vec<u8>| node(bytes.into(), &Wanted::default()).unwrap_err();
+    let error = |bytes: Vec<u8>| node(bytes.into(), &WantedMetadataKeys::default()).unwrap_err();
     let broken = error(message(&[field(1, field(1, "n1")), field(3, [0xff])]));
     assert_eq!(broken.name.as_deref(), Some("n1"));
     assert_matches!(&broken.malformed, Malformed::Field { member, .. } if member == "status", "{broken:?}");
@@ -258,8 +265,8 @@ fn an_object_of_tiny_fields_without_end_is_refused() {
         let spec = [vec![15 << 3 | 3, 15 << 3 | 4], container.repeat(containers)].concat();
         message(&[field(1, field(1, "p")), field(2, spec)])
     };
-    assert!(super::pod(pod(1000).into(), &Wanted::default(), None).is_ok());
-    let error = super::pod(pod(1_000_000).into(), &Wanted::default(), None).unwrap_err();
+    assert!(super::pod(pod(1000).into(), &WantedMetadataKeys::default(), None).is_ok());
+    let error = super::pod(pod(1_000_000).into(), &WantedMetadataKeys::default(), None).unwrap_err();
     let detail = Some("more than 50000 fields".to_owned());
     assert_eq!(error.malformed, Malformed::Encoding { detail });
 }

@@ -2,7 +2,7 @@
 
 use crate::inventory::component::{COMPONENT_NAMESPACE, Component, OPENSHIFT_PROXY_NAMESPACE};
 use crate::inventory::daemon_set::kind_and_name_for_kubectl;
-use crate::inventory::gap::{GapReason, Grant, UnreadKind, UnreadPod};
+use crate::inventory::gap::{GapReason, RbacGrant, UnreadKind, UnreadPod};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::report::Source;
 use crate::typed_words::shell_word;
@@ -33,13 +33,14 @@ pub(super) fn component_namespaces(apiserver_namespace: &str) -> Vec<&str> {
     }
 }
 
-/// The kubectl command to verify a gap by hand; with `flags`, it connects to the same cluster.
-pub(super) fn verify_command(reason: &GapReason, flags: &str) -> Option<String> {
+/// The kubectl command with which a user can look at the data that could not be read. `kubectl_flags` make it connect to
+/// the same cluster.
+pub(super) fn verify_command(reason: &GapReason, kubectl_flags: &str) -> Option<String> {
     let nodes = || "kubectl get nodes -o wide".to_owned();
     let pods = |namespace: &str| format!("kubectl get pods -n {} -o wide", shell_word(namespace));
     let operator = |component: &Component| format!("kubectl get clusteroperator {component} -o yaml");
     let command = match reason {
-        GapReason::Read(gap) => verify_command_for_read(gap),
+        GapReason::Read(gap) => verify_command_for_failed_read(gap),
         GapReason::LostZero { .. } => return None,
         GapReason::OlderHosts { .. } => list_command(Resource::Nodes, None),
         GapReason::HostedNodes => {
@@ -70,13 +71,20 @@ pub(super) fn verify_command(reason: &GapReason, flags: &str) -> Option<String> 
             component,
             kind,
             pods,
-        } => return Some(verify_command_for_pod(*component, *kind, pods.first()?, flags)),
+        } => {
+            return Some(verify_command_for_pod(
+                *component,
+                *kind,
+                pods.first()?,
+                kubectl_flags,
+            ));
+        }
         GapReason::InstancesUnread { .. } => pods(COMPONENT_NAMESPACE),
         GapReason::OperatorVersionMissing { component }
         | GapReason::OperatorProgressing { component, .. }
         | GapReason::OperatorMissing { component } => operator(component),
     };
-    Some(format!("{command}{flags}"))
+    Some(format!("{command}{kubectl_flags}"))
 }
 
 fn list_command(resource: Resource, namespace: Option<&str>) -> String {
@@ -93,7 +101,7 @@ fn list_command(resource: Resource, namespace: Option<&str>) -> String {
     }
 }
 
-fn verify_command_for_read(gap: &ReadGap) -> String {
+fn verify_command_for_failed_read(gap: &ReadGap) -> String {
     match gap {
         ReadGap::Failed {
             resource, namespace, ..
@@ -126,23 +134,30 @@ fn verify_command_for_read(gap: &ReadGap) -> String {
     }
 }
 
-fn verify_command_for_pod(component: Component, kind: UnreadKind, pod: &UnreadPod, flags: &str) -> String {
+fn verify_command_for_pod(
+    component: Component,
+    kind: UnreadKind,
+    pod: &UnreadPod,
+    kubectl_flags: &str,
+) -> String {
     let namespace = shell_word(pod.namespace.as_deref().unwrap_or(COMPONENT_NAMESPACE));
     let name = shell_word(&kind_and_name_for_kubectl(&pod.pod));
     match (kind, pod.container.as_deref()) {
         (UnreadKind::Image, Some(container)) => {
             let container = shell_word(container);
-            format!("kubectl exec {name} -n {namespace} -c {container}{flags} -- {component} --version")
+            format!(
+                "kubectl exec {name} -n {namespace} -c {container}{kubectl_flags} -- {component} --version"
+            )
         }
-        (UnreadKind::Emulation, _) => format!("kubectl get {name} -n {namespace} -o yaml{flags}"),
-        _ => format!("kubectl get {name} -n {namespace} -o wide{flags}"),
+        (UnreadKind::Emulation, _) => format!("kubectl get {name} -n {namespace} -o yaml{kubectl_flags}"),
+        _ => format!("kubectl get {name} -n {namespace} -o wide{kubectl_flags}"),
     }
 }
 
-/// Commands that grant access. The names of the role and its binding contain the user, so that the commands for two
-/// users do not conflict.
-pub(crate) fn grant_commands(grant: &Grant) -> String {
-    let Grant {
+/// The kubectl commands that create a role with this permission and bind it to the user. The names of the role and its
+/// binding contain the user, so that the commands for two users do not conflict.
+pub(crate) fn grant_commands(grant: &RbacGrant) -> String {
+    let RbacGrant {
         group,
         resource,
         namespace,
@@ -159,7 +174,7 @@ pub(crate) fn grant_commands(grant: &Grant) -> String {
     let rule = format!("--verb={verbs} --resource={resource}{dot}{group}");
     let subject = user
         .as_deref()
-        .map_or_else(|| "--user=USER".to_owned(), binding_subject_flag);
+        .map_or_else(|| "--user=USER".to_owned(), rolebinding_subject_flag);
     match namespace {
         Some(namespace) => {
             let namespace = shell_word(namespace);
@@ -175,7 +190,7 @@ pub(crate) fn grant_commands(grant: &Grant) -> String {
     }
 }
 
-fn binding_subject_flag(user: &str) -> String {
+fn rolebinding_subject_flag(user: &str) -> String {
     match user
         .strip_prefix("system:serviceaccount:")
         .and_then(|account| account.split_once(':'))

@@ -11,10 +11,11 @@ mod summary;
 mod tests;
 
 pub(crate) use commands::{GRANTED_VERBS, grant_commands, sentence_above_grant_commands};
-pub(crate) use reason::{GapText, gap_brief};
+pub(crate) use reason::{GapText, brief_missing_data_reason};
 pub use reason::{gap, gap_reason};
 pub(crate) use summary::gap_texts_for_report;
 pub(in crate::render) use summary::{
-    command_for_dump, dump_command, gap_headline, gap_with_kubectl_flags, is_covered_by_first_or_last_lines,
-    reason_asking_for_json_version, report_specific_reason,
+    advice_to_add_version_json, command_to_complete_dump, gap_texts_with_kubectl_flags,
+    is_explained_in_headline_or_footer, missing_data_phrase_for_headline,
+    missing_list_phrase_command_and_file, reason_with_report_specific_advice,
 };

@@ -3,12 +3,13 @@
 use crate::inventory::read_gap::{
     CutClue, FilePlace, Malformed, ReadGap, Resource, Sample, Skipped, UnreadableObject,
 };
-use crate::render::sentences::{count, list, names, with_thousands_separators};
+use crate::render::sentences::{count_with_noun, list, names, with_thousands_separators};
 
 pub(super) const NAMED: usize = 5;
 
-/// The name of a resource, and what is unknown without it.
-pub(super) fn resource_name_and_consequence(
+/// The name of a resource for a message, and what cannot be assessed if it is not read: "nodes" and "kubelet skew was not
+/// assessed".
+pub(super) fn resource_name_and_effect_if_unread(
     resource: Resource,
     namespace: Option<&str>,
 ) -> (String, &'static str) {
@@ -35,7 +36,7 @@ pub(super) fn resource_name_and_consequence(
     }
 }
 
-pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
+pub(super) fn failed_read_reason(gap: &ReadGap) -> String {
     match gap {
         ReadGap::Failed {
             resource,
@@ -43,7 +44,7 @@ pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
             read,
             fault,
         } => {
-            let (what, missed) = resource_name_and_consequence(*resource, namespace.as_deref());
+            let (what, missed) = resource_name_and_effect_if_unread(*resource, namespace.as_deref());
             match (read, resource) {
                 (0, Resource::Version) => format!("{what} was not read, so {missed}: {fault}"),
                 (0, _) => format!("the {what} were not read, so {missed}: {fault}"),
@@ -65,10 +66,10 @@ pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
             )
         }
         ReadGap::OnePage { resource, at } => {
-            let (what, _) = resource_name_and_consequence(*resource, None);
+            let (what, _) = resource_name_and_effect_if_unread(*resource, None);
             format!(
                 "the list of {what}{} is one page of a longer list (metadata.continue is set), so the rest is missing",
-                file_place_in_brackets(at.as_ref())
+                file_position_in_parentheses(at.as_ref())
             )
         }
         ReadGap::FileMayBeCut { at, sign } => {
@@ -93,18 +94,18 @@ pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
         } => format!(
             "the table of kubectl get nodes has {}{} with only bytes that are not UTF-8. They may be an ellipsis, so \
              nodes may be missing: save the file as UTF-8",
-            count(lines.total(), "line"),
-            sample_in_brackets(lines, file_and_line)
+            count_with_noun(lines.total(), "line"),
+            first_items_in_parentheses(lines, file_and_line)
         ),
         ReadGap::TableLines { lines, .. } => {
             let (these, are) = match lines.total() {
                 1 => ("a line".to_owned(), "is not a whole row"),
-                many => (count(many, "line"), "are not whole rows"),
+                many => (count_with_noun(many, "line"), "are not whole rows"),
             };
             format!(
                 "{these}{} {are} of the table of kubectl get nodes, so nodes may be missing: paste the table as \
                  kubectl prints it",
-                sample_in_brackets(lines, file_and_line)
+                first_items_in_parentheses(lines, file_and_line)
             )
         }
         ReadGap::ListFailed { at, message } => format!(
@@ -116,7 +117,7 @@ pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
         ReadGap::FilesSkipped { why, files } => skipped_files_reason(*why, files),
         ReadGap::SavedNodesLost { listed, held } => format!(
             "the saved file counts {} and holds {}, so it was cut or edited: save the cluster again",
-            count(*listed, "node"),
+            count_with_noun(*listed, "node"),
             with_thousands_separators(*held)
         ),
         ReadGap::UnlistedNodes {
@@ -124,13 +125,13 @@ pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
         } => format!(
             "pods run on {} that the cluster does not list ({}): check again in a few minutes, because pods outlive a \
              deleted node; if this stays, a proxy filters the list, so use a role that sees all nodes",
-            count(nodes.len(), "node"),
+            count_with_noun(nodes.len(), "node"),
             names(nodes, NAMED)
         ),
         ReadGap::UnlistedNodes { nodes, .. } => format!(
             "pods run on {} that the dump lacks ({}): list all nodes, or add --exclude node/NAME for one that \
              is gone",
-            count(nodes.len(), "node"),
+            count_with_noun(nodes.len(), "node"),
             names(nodes, NAMED)
         ),
         ReadGap::SeveralServerVersions { answers } => {
@@ -139,7 +140,7 @@ pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
                 .iter()
                 .map(|(version, at)| {
                     let version = version.as_deref().unwrap_or("a snapshot of kubectl skew");
-                    format!("{version}{}", file_place_in_brackets(at.as_ref()))
+                    format!("{version}{}", file_position_in_parentheses(at.as_ref()))
                 })
                 .collect();
             let more = match answers.more() {
@@ -161,14 +162,17 @@ pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
 fn unreadable_objects_reason(resource: Resource, objects: &Sample<UnreadableObject>) -> String {
     let kind = resource.singular();
     let Some(first) = objects.first().first() else {
-        return format!("{} cannot be read", count(objects.total(), kind));
+        return format!("{} cannot be read", count_with_noun(objects.total(), kind));
     };
     let named = first.full_name(resource).unwrap_or_else(|| format!("one {kind}"));
     let why = why_malformed(&first.malformed);
-    let at = file_place_in_brackets(first.at.as_ref());
+    let at = file_position_in_parentheses(first.at.as_ref());
     match objects.total() {
         1 => format!("{named}{at} cannot be read: {why}"),
-        many => format!("{} cannot be read, first {named}{at}: {why}", count(many, kind)),
+        many => format!(
+            "{} cannot be read, first {named}{at}: {why}",
+            count_with_noun(many, kind)
+        ),
     }
 }
 
@@ -190,7 +194,7 @@ fn detail_after_colon(detail: Option<&str>) -> String {
     detail.map_or_default(|detail| format!(": {detail}"))
 }
 
-fn file_place_in_brackets(at: Option<&FilePlace>) -> String {
+fn file_position_in_parentheses(at: Option<&FilePlace>) -> String {
     at.map_or_default(|FilePlace { file, line, column }| format!(" ({file}:{line}:{column})"))
 }
 
@@ -201,8 +205,8 @@ fn skipped_files_reason(why: Skipped, files: &Sample<String>) -> String {
         [only] if is_one => only.clone(),
         _ => format!(
             "{}{}",
-            count(files.total(), "file"),
-            sample_in_brackets(files, String::clone)
+            count_with_noun(files.total(), "file"),
+            first_items_in_parentheses(files, String::clone)
         ),
     };
     let unread = format!("{these} may hold Nodes or Pods and {was} not read");
@@ -229,9 +233,10 @@ fn file_and_line(at: &FilePlace) -> String {
     format!("{}:{}", at.file, at.line)
 }
 
-/// The first items of a sample in brackets. Empty if the sample was redacted.
-fn sample_in_brackets<T>(sample: &Sample<T>, shown: impl Fn(&T) -> String) -> String {
-    let first: Vec<String> = sample.first().iter().take(NAMED).map(shown).collect();
+/// Lists the first few items in parentheses, and counts the others: " (a, b and 3 more)". Empty if the items were
+/// redacted.
+fn first_items_in_parentheses<T>(sample: &Sample<T>, format_item: impl Fn(&T) -> String) -> String {
+    let first: Vec<String> = sample.first().iter().take(NAMED).map(format_item).collect();
     if first.is_empty() {
         return String::new();
     }

@@ -3,26 +3,27 @@
 use std::collections::BTreeSet;
 
 use super::commands::{component_namespaces, grant_commands, verify_command};
-use super::read::{NAMED, read_gap_reason, resource_name_and_consequence};
+use super::read::{NAMED, failed_read_reason, resource_name_and_effect_if_unread};
 use crate::inventory::component::Component;
 use crate::inventory::gap::{
-    Capability, Counted, Gap, GapReason, TargetRefusal, UnreadKind, UnreadPod, WhyUnread,
+    ApiserverCountSource, Capability, Gap, GapReason, TargetRefusal, UnreadKind, UnreadPod, WhyUnread,
 };
 use crate::inventory::read_gap::{ReadFault, ReadGap, Resource};
 use crate::inventory::version::Version;
-use crate::render::sentences::{count, names};
+use crate::render::sentences::{count_with_noun, names};
 
-/// The texts of a gap.
+/// The texts that describe something that could not be assessed: why, which objects it affects, and the commands that
+/// help.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GapText {
-    /// The title, which says whether the gap is required, and which capability it affects.
+    /// The title, which says what kind of check was not made, and whether the verdict requires it.
     pub title: String,
     /// Why something was not assessed, without a full stop.
     pub reason: String,
     pub capability: Capability,
     pub required: bool,
     pub partial: bool,
-    /// The resource that was not read at all.
+    /// The kind of Kubernetes object, such as pods, that was not read at all.
     pub skipped: Option<&'static str>,
     /// The affected objects, by name.
     pub objects: Vec<String>,
@@ -30,11 +31,12 @@ pub struct GapText {
     pub more_objects: usize,
     /// The command that checks by hand what was not assessed.
     pub verify: Option<String>,
-    /// The commands to grant access.
+    /// The kubectl commands that grant access to the data that could not be read.
     pub grant: Option<String>,
 }
 
-/// The texts of a gap; with `flags`, kubectl connects to the cluster of the report.
+/// The texts that describe something that could not be assessed. `flags` are added to its kubectl commands, so that they
+/// connect to the cluster of the report.
 pub fn gap(gap: &Gap, flags: &str) -> GapText {
     let more_objects = match &gap.reason {
         GapReason::Read(ReadGap::Unreadable { objects, .. }) => objects.total() - gap.objects().len(),
@@ -54,7 +56,7 @@ pub fn gap(gap: &Gap, flags: &str) -> GapText {
     }
 }
 
-/// The title of a gap: whether it is required, and the affected capability.
+/// The title for something that could not be assessed: "required" or "optional", and the kind of check that it affects.
 fn gap_title(gap: &Gap) -> String {
     let weight = if gap.required { "required" } else { "optional" };
     let component = gap
@@ -69,17 +71,17 @@ fn gap_title(gap: &Gap) -> String {
 }
 
 /// What was not assessed, in few words and without names, images and messages of the server.
-pub(crate) fn gap_brief(reason: &GapReason) -> String {
+pub(crate) fn brief_missing_data_reason(reason: &GapReason) -> String {
     match reason {
         GapReason::PodsUnread {
             component,
             kind,
             pods,
         } => {
-            let many = count(pods.len(), "pod");
+            let many = count_with_noun(pods.len(), "pod");
             match kind {
                 UnreadKind::Image => {
-                    let versions = count(pods.len(), &format!("{component} version"));
+                    let versions = count_with_noun(pods.len(), &format!("{component} version"));
                     let are = if pods.len() == 1 { "is" } else { "are" };
                     format!(
                         "{versions} {are} unknown ({})",
@@ -97,9 +99,12 @@ pub(crate) fn gap_brief(reason: &GapReason) -> String {
             read: 0,
             fault: fault @ ReadFault::Status { code, reason, .. },
         }) => {
-            let (what, _) = resource_name_and_consequence(*resource, namespace.as_deref());
+            let (what, _) = resource_name_and_effect_if_unread(*resource, namespace.as_deref());
             let reason = reason.as_deref().map_or_default(|reason| format!(" {reason}"));
-            format!("{what}: the server answered {code}{reason}{}", fault.remedy())
+            format!(
+                "{what}: the server answered {code}{reason}{}",
+                fault.advice_suffix_for_message()
+            )
         }
         GapReason::Read(ReadGap::DaemonSetPods {
             daemon_set,
@@ -110,7 +115,7 @@ pub(crate) fn gap_brief(reason: &GapReason) -> String {
                 "pods of DaemonSet {}/{}, which may not all be updated: the server answered {code}{reason}{}",
                 daemon_set.namespace,
                 daemon_set.name,
-                fault.remedy()
+                fault.advice_suffix_for_message()
             )
         }
         whole => gap_reason(whole),
@@ -128,7 +133,7 @@ pub fn gap_reason(reason: &GapReason) -> String {
             "the policy file has {key}: 1.{minor}, which is what YAML makes of an unquoted 1.{minor}0: quote it, \
              \"1.{minor}0\""
         ),
-        GapReason::Read(gap) => read_gap_reason(gap),
+        GapReason::Read(gap) => failed_read_reason(gap),
         GapReason::NoNodes => "no nodes are listed, so kubelet skew was not assessed".to_owned(),
         GapReason::HostedNodes => {
             "the nodes of a hosted control plane are listed only by its own cluster, so kubelet skew was not assessed: \
@@ -156,12 +161,12 @@ pub fn gap_reason(reason: &GapReason) -> String {
         GapReason::NoServerVersion { reported, namespace } => no_server_version_reason(reported.as_deref(), namespace.as_deref()),
         GapReason::FewerApiservers { live, seen, counted } => {
             let but = match (counted, seen) {
-                (Counted::Input, 0) => "the input has no server version".to_owned(),
-                (Counted::Input, _) => format!("the input has only {}", count(*seen, "server version")),
-                (Counted::Answers, _) => format!("only {seen} answered when asked for its version"),
-                (Counted::Pods, 1) => "only 1 was seen".to_owned(),
-                (Counted::Pods, _) => format!("only {seen} were seen"),
-                (Counted::PodsAndNodes, _) => "not all of them have a Node: register or stop the \
+                (ApiserverCountSource::Input, 0) => "the input has no server version".to_owned(),
+                (ApiserverCountSource::Input, _) => format!("the input has only {}", count_with_noun(*seen, "server version")),
+                (ApiserverCountSource::Answers, _) => format!("only {seen} answered when asked for its version"),
+                (ApiserverCountSource::Pods, 1) => "only 1 was seen".to_owned(),
+                (ApiserverCountSource::Pods, _) => format!("only {seen} were seen"),
+                (ApiserverCountSource::PodsAndNodes, _) => "not all of them have a Node: register or stop the \
                     kube-apiserver that has none, or retry in a minute if a machine is being replaced"
                     .to_owned(),
             };
@@ -178,7 +183,7 @@ pub fn gap_reason(reason: &GapReason) -> String {
         } => pods_unread_reason(*component, *kind, pods),
         GapReason::InstancesUnread { component, names } => {
             let many = names.len();
-            format!("the {component} version is unknown in {}", count(many, "pod"))
+            format!("the {component} version is unknown in {}", count_with_noun(many, "pod"))
         }
         GapReason::OperatorVersionMissing { component } => {
             format!("ClusterOperator {component} reports no Kubernetes version under its own name")
@@ -190,13 +195,13 @@ pub fn gap_reason(reason: &GapReason) -> String {
         GapReason::OperatorMissing { component } => {
             format!("ClusterOperator {component} was not found, so the version of {component} is unknown")
         }
-        GapReason::CompatibilityUnreported { apiservers, .. } => crate::render::sentences::rollback::unreported_min_compatibility(apiservers),
+        GapReason::CompatibilityUnreported { apiservers, .. } => crate::render::sentences::rollback::unreported_min_compatibility_reason(apiservers),
         GapReason::TargetRefused { target, why } => target_refused_reason(target, why),
     }
 }
 
-fn no_server_version_reason(reported: Option<&str>, namespace: Option<&str>) -> String {
-    let why = match (reported, namespace) {
+fn no_server_version_reason(unparsable_version: Option<&str>, searched_namespace: Option<&str>) -> String {
+    let why = match (unparsable_version, searched_namespace) {
         (Some(raw), _) => format!("the server version \"{raw}\" is not a Kubernetes version"),
         (None, Some(namespace)) => {
             format!("the kube-apiserver version is unknown: no pod in namespace {namespace} shows it")
@@ -209,19 +214,21 @@ fn no_server_version_reason(reported: Option<&str>, namespace: Option<&str>) -> 
     format!("{why}; give it with --server-version")
 }
 
-fn kubelets_unread_reason(nodes: &[(String, Option<String>)]) -> String {
-    let first = nodes.first().map_or_default(|(name, reported)| match reported {
-        Some(raw) => format!(": {name} reports \"{raw}\", which is not a Kubernetes version"),
-        None => format!(": {name} reports none"),
-    });
+fn kubelets_unread_reason(names_and_raw_versions: &[(String, Option<String>)]) -> String {
+    let first = names_and_raw_versions
+        .first()
+        .map_or_default(|(name, reported)| match reported {
+            Some(raw) => format!(": {name} reports \"{raw}\", which is not a Kubernetes version"),
+            None => format!(": {name} reports none"),
+        });
     format!(
         "the kubelet version of {} cannot be read{first}",
-        count(nodes.len(), "node")
+        count_with_noun(names_and_raw_versions.len(), "node")
     )
 }
 
 fn pods_unread_reason(component: Component, kind: UnreadKind, pods: &[UnreadPod]) -> String {
-    let many = count(pods.len(), "pod");
+    let many = count_with_noun(pods.len(), "pod");
     let (name, image) = pods.first().map_or_else(Default::default, |first| {
         (first.full_name(), first.image.as_deref().unwrap_or("no image"))
     });
@@ -240,7 +247,7 @@ fn pods_unread_reason(component: Component, kind: UnreadKind, pods: &[UnreadPod]
             let nodes: Vec<&str> = nodes.into_iter().collect();
             format!(
                 "no {component} runs on {} ({}): pod {name} ({image}) has failed or completed",
-                count(nodes.len(), "node"),
+                count_with_noun(nodes.len(), "node"),
                 names(&nodes, NAMED)
             )
         }
@@ -281,7 +288,7 @@ fn target_refused_reason(target: &str, why: &TargetRefusal) -> String {
         TargetRefusal::AlreadyThere => {
             format!("kube-apiserver already runs the target {target}; to let a gate pass: --allow-reached")
         }
-        TargetRefusal::NotBelow { .. } if has_patch(target) => format!(
+        TargetRefusal::NotBelow { .. } if has_patch_number(target) => format!(
             "a kube-apiserver runs a release above {target}, and the rollback of a patch is not planned"
         ),
         TargetRefusal::NotBelow { newest } => {
@@ -305,6 +312,6 @@ fn target_refused_reason(target: &str, why: &TargetRefusal) -> String {
     }
 }
 
-pub(super) fn has_patch(version: &str) -> bool {
+pub(super) fn has_patch_number(version: &str) -> bool {
     version.parse::<Version>().is_ok_and(|it| it.patch().is_some())
 }

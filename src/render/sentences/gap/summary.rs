@@ -1,51 +1,57 @@
 //! The texts of a gap that depend on the rest of the report: why there is no verdict, and what to add to a dump.
 
 use super::commands::component_namespaces;
-use super::reason::{GapText, gap, gap_brief, gap_reason, has_patch};
+use super::reason::{GapText, brief_missing_data_reason, gap, gap_reason, has_patch_number};
 use crate::inventory::component::Component;
-use crate::inventory::gap::{Counted, Gap, GapReason, TargetRefusal};
+use crate::inventory::gap::{ApiserverCountSource, Gap, GapReason, TargetRefusal};
 use crate::inventory::read_gap::{ReadGap, Resource};
-use crate::platforms::{Spec, gke};
-use crate::render::sentences::count;
-use crate::render::sentences::verdict::partial_state_today;
-use crate::report::{Expects, Judgement, Mode, Report};
+use crate::platforms::{PlatformSpec, gke};
+use crate::render::sentences::count_with_noun;
+use crate::render::sentences::verdict::current_state_despite_missing_data;
+use crate::report::{ExpectedProgress, Judgement, Mode, Report};
 use crate::typed_words::shell_word;
 
 const VERSION_AS_JSON: &str = "kubectl version -o json";
 
-/// Whether a dump needs the server version as JSON. During GKE's soak time, a version that is typed or pasted as text
-/// would hide the emulated one.
-fn needs_version_as_json(mode: Mode, platform: &Spec) -> bool {
+/// Whether the user must add the output of `kubectl version -o json` to a dump. That is so on GKE: while an upgraded
+/// control plane still emulates the previous version (its soak time), a version given as plain text would hide the
+/// emulated one.
+fn dump_needs_kubectl_version_json(mode: Mode, platform: &PlatformSpec) -> bool {
     mode == Mode::Files && *platform == gke::SPEC
 }
 
-/// The reason of a gap, if it must ask for the version as JSON and not for `--server-version`.
-pub(in crate::render) fn reason_asking_for_json_version(
+/// The message for a GKE dump without a server version, which asks for `kubectl version -o json` and not for
+/// `--server-version`. `None` in all other cases.
+pub(in crate::render) fn advice_to_add_version_json(
     reason: &GapReason,
     mode: Mode,
-    platform: &Spec,
+    platform: &PlatformSpec,
 ) -> Option<String> {
     let lacks_version = GapReason::NoServerVersion {
         reported: None,
         namespace: None,
     };
-    (*reason == lacks_version && needs_version_as_json(mode, platform))
+    (*reason == lacks_version && dump_needs_kubectl_version_json(mode, platform))
         .then(|| format!("the dump has no server version; add the output of {VERSION_AS_JSON} as another -f"))
 }
 
-/// The reason of a gap whose wording depends on the report. `None` if the general [`gap_reason`] applies.
-pub(in crate::render) fn report_specific_reason(reason: &GapReason, report: &Report) -> Option<String> {
+/// Why something was not assessed, with advice that depends on this report's platform or flags. `None` if the general text
+/// of [`gap_reason`] applies.
+pub(in crate::render) fn reason_with_report_specific_advice(
+    reason: &GapReason,
+    report: &Report,
+) -> Option<String> {
     let GapReason::FewerApiservers {
-        counted: Counted::PodsAndNodes,
+        counted: ApiserverCountSource::PodsAndNodes,
         ..
     } = reason
     else {
-        return reason_asking_for_json_version(reason, report.source.mode, report.spec());
+        return advice_to_add_version_json(reason, report.source.mode, report.platform_spec());
     };
     // `--verify` refuses an assumption.
     let flag = match report.expects {
-        Expects::End => "--allow-incomplete",
-        Expects::Move | Expects::Either => "--assume kube-apiserver=1.NN",
+        ExpectedProgress::AtTarget => "--allow-incomplete",
+        ExpectedProgress::BeforeTarget | ExpectedProgress::BeforeOrAtTarget => "--assume kube-apiserver=1.NN",
     };
     Some(format!(
         "{}. If you have checked its version, add {flag}",
@@ -53,27 +59,33 @@ pub(in crate::render) fn report_specific_reason(reason: &GapReason, report: &Rep
     ))
 }
 
-/// The texts of a gap of this report.
+/// The texts that describe something that this report could not assess, with the advice and kubectl flags that fit the
+/// report.
 pub(crate) fn gap_texts_for_report(report_gap: &Gap, report: &Report) -> GapText {
-    gap_with_kubectl_flags(report_gap, report, &report.source.kubectl_flags)
+    gap_texts_with_kubectl_flags(report_gap, report, &report.source.kubectl_flags)
 }
 
-/// The texts of a gap of this report, with these `flags` in its kubectl commands.
-pub(in crate::render) fn gap_with_kubectl_flags(report_gap: &Gap, report: &Report, flags: &str) -> GapText {
-    let mut text = gap(report_gap, flags);
-    text.reason = report_specific_reason(&report_gap.reason, report).unwrap_or(text.reason);
-    if reason_asking_for_json_version(&report_gap.reason, report.source.mode, report.spec()).is_some() {
-        text.verify = Some(format!("{VERSION_AS_JSON}{flags}"));
+/// The texts that describe something that this report could not assess, with `kubectl_flags` in their commands.
+pub(in crate::render) fn gap_texts_with_kubectl_flags(
+    missing_data: &Gap,
+    report: &Report,
+    kubectl_flags: &str,
+) -> GapText {
+    let mut text = gap(missing_data, kubectl_flags);
+    text.reason = reason_with_report_specific_advice(&missing_data.reason, report).unwrap_or(text.reason);
+    if advice_to_add_version_json(&missing_data.reason, report.source.mode, report.platform_spec()).is_some()
+    {
+        text.verify = Some(format!("{VERSION_AS_JSON}{kubectl_flags}"));
     }
     text
 }
 
-/// Why this gap leaves the verdict unknown, in few words.
-pub(in crate::render) fn gap_headline(gap: &Gap, report: &Report) -> String {
-    if let Some(whole) = headline_with_remedy(gap, report) {
+/// The few words with which a report's first line says what missing data leaves the verdict unknown: "no node was seen".
+pub(in crate::render) fn missing_data_phrase_for_headline(gap: &Gap, report: &Report) -> String {
+    if let Some(whole) = headline_phrase_with_remedy(gap, report) {
         return whole;
     }
-    let seen = partial_state_today(report).filter(|_| report.in_policy.is_none());
+    let seen = current_state_despite_missing_data(report).filter(|_| report.in_policy.is_none());
     match (&gap.reason, gap.skipped(), gap.component()) {
         (GapReason::Read(ReadGap::TableLines { .. }), ..) => {
             "rows of the node table may be missing".to_owned()
@@ -85,16 +97,16 @@ pub(in crate::render) fn gap_headline(gap: &Gap, report: &Report) -> String {
         (GapReason::Read(ReadGap::SavedNodesLost { listed, held }), ..) => {
             format!(
                 "the saved file lacks {}",
-                count(listed.saturating_sub(*held), "node")
+                count_with_noun(listed.saturating_sub(*held), "node")
             )
         }
         (GapReason::Read(ReadGap::UnlistedNodes { nodes, is_live, .. }), ..) => {
             let list = if *is_live { "list" } else { "dump" };
-            format!("the {list} lacks {}", count(nodes.len(), "node"))
+            format!("the {list} lacks {}", count_with_noun(nodes.len(), "node"))
         }
         (GapReason::OlderHosts { nodes }, ..) => format!(
             "{} may run an older kube-apiserver",
-            count(nodes.len(), "control-plane host")
+            count_with_noun(nodes.len(), "control-plane host")
         ),
         (GapReason::FewerApiservers { .. }, ..) => {
             "a kube-apiserver holds a Lease, but has no Node".to_owned()
@@ -117,12 +129,13 @@ pub(in crate::render) fn gap_headline(gap: &Gap, report: &Report) -> String {
         }
         (GapReason::Read(_), None, _) => "the cluster was read only in part".to_owned(),
         (_, None, Some(component)) => format!("not every {component} version is known"),
-        (reason, None, None) => gap_brief(reason),
+        (reason, None, None) => brief_missing_data_reason(reason),
     }
 }
 
-/// The reason and the remedy in one text, for a gap that a flag can close. `None` for other gaps.
-fn headline_with_remedy(gap: &Gap, report: &Report) -> Option<String> {
+/// The words for a report's first line that say why there is no verdict and what to type instead. They exist for an
+/// unknown server version, a wrong namespace and a refused target; otherwise `None`.
+fn headline_phrase_with_remedy(gap: &Gap, report: &Report) -> Option<String> {
     const REACHED: &str = "To let a gate pass: --allow-reached";
     const BACK: &str = "To go back: --rollback";
     let is_dump = report.source.mode == Mode::Files;
@@ -140,7 +153,7 @@ fn headline_with_remedy(gap: &Gap, report: &Report) -> Option<String> {
             } else {
                 "the server version is unknown"
             };
-            let remedy = if needs_version_as_json(report.source.mode, report.spec()) {
+            let remedy = if dump_needs_kubectl_version_json(report.source.mode, report.platform_spec()) {
                 VERSION_AS_JSON
             } else {
                 "--server-version 1.NN"
@@ -151,13 +164,13 @@ fn headline_with_remedy(gap: &Gap, report: &Report) -> Option<String> {
             format!("namespace {namespace} has no control plane. Leave -n out, unless you mean a hosted one")
         }
         GapReason::TargetRefused { why, target } => match why {
-            TargetRefusal::NotBelow { .. } if has_patch(target) => {
+            TargetRefusal::NotBelow { .. } if has_patch_number(target) => {
                 "a kube-apiserver runs a later release, and the rollback of a patch is not planned".to_owned()
             }
-            TargetRefusal::BelowOldest { oldest } if has_patch(target) => format!(
+            TargetRefusal::BelowOldest { oldest } if has_patch_number(target) => format!(
                 "that is below the control plane, {oldest}, and only patches of its minor version are planned"
             ),
-            TargetRefusal::BelowNewest { newest } if has_patch(newest) => format!(
+            TargetRefusal::BelowNewest { newest } if has_patch_number(newest) => format!(
                 "that is below the newest kube-apiserver, {newest}. To finish its upgrade, give that as the target"
             ),
             TargetRefusal::AlreadyThere => format!("the control plane already runs it. {REACHED}"),
@@ -170,26 +183,31 @@ fn headline_with_remedy(gap: &Gap, report: &Report) -> Option<String> {
             TargetRefusal::BelowNewest { newest } => {
                 format!("that is below the newest kube-apiserver, {newest}. {BACK}")
             }
-            _ => gap_brief(&gap.reason),
+            _ => brief_missing_data_reason(&gap.reason),
         },
         _ => return None,
     })
 }
 
-/// Whether the first or the last lines of the screen say all there is to say about this gap.
-pub(in crate::render) fn is_covered_by_first_or_last_lines(
+/// Whether the terminal output need not list this missing data, because its first line or the advice at its end already
+/// explains it.
+pub(in crate::render) fn is_explained_in_headline_or_footer(
     gap: &Gap,
     report: &Judgement,
-    headline: Option<&Gap>,
+    gap_in_headline: Option<&Gap>,
 ) -> bool {
-    let is_advised =
-        gap.required && report.source.mode == Mode::Files && dump_command(&gap.reason, report).is_some();
-    let remedy = headline_with_remedy(gap, report);
-    is_advised || (remedy.is_some() && remedy == headline.and_then(|gap| headline_with_remedy(gap, report)))
+    let is_advised = gap.required
+        && report.source.mode == Mode::Files
+        && missing_list_phrase_command_and_file(&gap.reason, report).is_some();
+    let remedy = headline_phrase_with_remedy(gap, report);
+    is_advised
+        || (remedy.is_some()
+            && remedy == gap_in_headline.and_then(|gap| headline_phrase_with_remedy(gap, report)))
 }
 
-/// How to close a gap of a dump: what the dump lacks, the command whose output `-f` reads, and a name for its file.
-pub(in crate::render) fn dump_command(
+/// How to add missing data to a dump: words for what the dump lacks ("no nodes"), the command whose output `-f` reads, and
+/// a name for the file. `None` if no such command helps.
+pub(in crate::render) fn missing_list_phrase_command_and_file(
     reason: &GapReason,
     report: &Judgement,
 ) -> Option<(&'static str, String, &'static str)> {
@@ -245,9 +263,9 @@ fn pods_json_command(namespace: &str) -> String {
     format!("kubectl get pods -n {} -o json", shell_word(namespace))
 }
 
-/// The command that closes this gap of a dump. `-f` can read its output, while the `verify` command prints a table.
-/// `None` for a gap in a list that the dump already has.
-pub(in crate::render) fn command_for_dump(reason: &GapReason, report: &Judgement) -> Option<String> {
+/// The command that writes the data which a dump lacks to a file that `-f` can read. The command to check it by hand
+/// cannot serve, because it prints a table. `None` if the dump already has the list in question.
+pub(in crate::render) fn command_to_complete_dump(reason: &GapReason, report: &Judgement) -> Option<String> {
     match reason {
         GapReason::NoComponentPods { namespace } if !is_input_file("pods.json", report) => {
             Some(format!("{} > pods.json", pods_json_command(namespace)))
@@ -257,6 +275,7 @@ pub(in crate::render) fn command_for_dump(reason: &GapReason, report: &Judgement
         | GapReason::Read(ReadGap::SeveralServerVersions { .. }) => {
             Some(format!("{VERSION_AS_JSON} > version.json"))
         }
-        _ => dump_command(reason, report).map(|(_, command, file)| format!("{command} > {file}")),
+        _ => missing_list_phrase_command_and_file(reason, report)
+            .map(|(_, command, file)| format!("{command} > {file}")),
     }
 }

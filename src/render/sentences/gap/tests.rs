@@ -308,7 +308,7 @@ fn what_follows_from_an_inventory() {
             GapReason::FewerApiservers {
                 live: 3,
                 seen: 1,
-                counted: crate::inventory::gap::Counted::Pods,
+                counted: crate::inventory::gap::ApiserverCountSource::Pods,
             },
             "3 kube-apiservers hold a live Lease, but only 1 was seen",
             "kubectl get leases -n kube-system -l apiserver.kubernetes.io/identity=kube-apiserver --context c",

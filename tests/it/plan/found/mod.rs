@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 
 use kubectl_skew::collect::dump::{DumpRequest, Input, observe};
-use kubectl_skew::inventory::labels::Wanted;
+use kubectl_skew::inventory::labels::WantedMetadataKeys;
 use kubectl_skew::inventory::version::Minor;
 use kubectl_skew::inventory::{ReadOptions, read};
 use kubectl_skew::plan::PlanOptions;
@@ -62,7 +62,7 @@ fn planned(name: &str) -> (Expected, Plan) {
     let request = DumpRequest {
         inputs: vec![Input::Path(folder.join("dump.json"))],
         hosted: None,
-        wanted: Wanted::default(),
+        wanted: WantedMetadataKeys::default(),
         server_version: None,
     };
     let (observed, _) = observe(&request).expect("a dump");

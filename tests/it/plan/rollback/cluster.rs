@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::version::{Minor, Version};
-use kubectl_skew::inventory::{Instance, Inventory, ProxyUnit, Workload};
+use kubectl_skew::inventory::{Instance, Inventory, ProxyUpgradeUnit, Workload};
 use kubectl_skew::plan::steps::{Plan, Step, StepKind};
 
 /// The broken rules, each with the object.
@@ -56,7 +56,7 @@ pub(crate) fn broken(inventory: &Inventory, (lo, hi): (u16, u16), exempt: &[Stri
             let Some(own) = number(proxy.version.as_ref()) else {
                 continue;
             };
-            if !(is_exempt && proxy.unit == ProxyUnit::Static) {
+            if !(is_exempt && proxy.unit == ProxyUpgradeUnit::Static) {
                 all.extend((own + lag(own) < hi).then(|| (proxy.pod.clone(), "kube-proxy behind")));
                 all.extend((own > lo).then(|| (proxy.pod.clone(), "kube-proxy newer")));
             }
@@ -99,7 +99,7 @@ fn roll(inventory: &mut Inventory, nodes: &[String], minor: u16) {
         for proxy in node
             .proxies
             .iter_mut()
-            .filter(|proxy| proxy.unit == ProxyUnit::Static)
+            .filter(|proxy| proxy.unit == ProxyUpgradeUnit::Static)
         {
             proxy.version = version(minor);
         }
@@ -212,7 +212,7 @@ fn is_anything_newer(inventory: &Inventory, target: u16, with_managers: bool) ->
     let newer = |version: &Option<Version>| number(version.as_ref()).is_some_and(|own| own > target);
     let nodes = inventory.nodes.iter().any(|node| {
         let is_bound = node.is_bound();
-        let moves = |unit: &ProxyUnit| is_bound && *unit == ProxyUnit::Static;
+        let moves = |unit: &ProxyUpgradeUnit| is_bound && *unit == ProxyUpgradeUnit::Static;
         let mut proxies = node.proxies.iter().filter(|proxy| !moves(&proxy.unit));
         (!is_bound && newer(&node.kubelet.version)) || proxies.any(|proxy| newer(&proxy.version))
     });
@@ -238,7 +238,7 @@ pub(crate) fn has_an_order(inventory: &Inventory, target: u16) -> bool {
         let mut statics = node
             .proxies
             .iter()
-            .filter(|proxy| proxy.unit == ProxyUnit::Static);
+            .filter(|proxy| proxy.unit == ProxyUpgradeUnit::Static);
         if !node.is_bound() && (newer(&node.kubelet.version) || statics.any(|proxy| newer(&proxy.version))) {
             nodes.push(node.name.clone());
         }

@@ -5,9 +5,9 @@ use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
 use kubectl_skew::inventory::version::Minor;
-use kubectl_skew::inventory::{Binding, BindingKind};
-use kubectl_skew::inventory::{Inventory, Node, ProxyUnit};
-use kubectl_skew::plan::steps::{Cause, GoingBack, Plan, StepKind};
+use kubectl_skew::inventory::{ApiserverBinding, BindingKind};
+use kubectl_skew::inventory::{Inventory, Node, ProxyUpgradeUnit};
+use kubectl_skew::plan::steps::{GoingBack, ObstacleCause, Plan, StepKind};
 use kubectl_skew::plan::{PlanOptions, check, rollback};
 use kubectl_skew::policy::skew_policy::Policy;
 use proptest::prelude::*;
@@ -52,13 +52,13 @@ fn cluster(
                     } else {
                         "kube-proxy-windows"
                     };
-                    proxy.unit = ProxyUnit::Workload(Owner::new("DaemonSet", name));
+                    proxy.unit = ProxyUpgradeUnit::Workload(Owner::new("DaemonSet", name));
                 }
                 proxy
             });
             Node {
                 proxies: proxies.into_iter().collect(),
-                binding: is_bound.then_some(Binding {
+                binding: is_bound.then_some(ApiserverBinding {
                     kind: BindingKind::OneBinary,
                     apiserver: Some(Minor::new(own)),
                 }),
@@ -103,7 +103,7 @@ fn back(inventory: &Inventory, target: u16) -> Plan {
     let is_refused = made
         .obstacle
         .as_ref()
-        .is_some_and(|it| matches!(it.cause, Cause::Refused { .. }));
+        .is_some_and(|it| matches!(it.cause, ObstacleCause::Refused { .. }));
     assert!(!is_refused, "{:?}", made.obstacle);
     assert_eq!(check::check_rollback(inventory, &policy, target, &made), Ok(()));
     made

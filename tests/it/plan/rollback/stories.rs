@@ -2,9 +2,9 @@
 
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
-use kubectl_skew::inventory::{Binding, BindingKind};
-use kubectl_skew::inventory::{Inventory, Node, Unread};
-use kubectl_skew::plan::steps::{Cause, Direction, Held, NoPlan, Plan, Planned, Reason};
+use kubectl_skew::inventory::{ApiserverBinding, BindingKind};
+use kubectl_skew::inventory::{Inventory, Node, UnreadVersionEffect};
+use kubectl_skew::plan::steps::{Direction, NoPlan, ObstacleCause, Plan, PlanOutcome, Reason, StuckReason};
 use kubectl_skew::plan::{check, rollback};
 use kubectl_skew::policy::rules;
 use kubectl_skew::policy::skew_policy::Policy;
@@ -88,7 +88,7 @@ fn a_static_kube_proxy_above_an_old_kubelet_takes_the_node_up_to_the_target() {
 #[test]
 fn bound_nodes_go_back_with_their_apiserver() {
     let bound = |name: &str, own: u16| Node {
-        binding: Some(Binding {
+        binding: Some(ApiserverBinding {
             kind: BindingKind::OneBinary,
             apiserver: Some(m(own)),
         }),
@@ -108,7 +108,7 @@ fn bound_nodes_go_back_with_their_apiserver() {
 #[test]
 fn the_kube_proxy_that_the_platform_moved_goes_first_as_an_update() {
     let mut on = with_proxy("a", 36, 37, Some(0));
-    on.proxies[0].unit = kubectl_skew::inventory::ProxyUnit::Workload(
+    on.proxies[0].unit = kubectl_skew::inventory::ProxyUpgradeUnit::Workload(
         kubectl_skew::inventory::observed::Owner::new("DaemonSet", "kube-proxy"),
     );
     let inventory = Inventory {
@@ -178,11 +178,11 @@ fn an_apiserver_below_the_target_stays_where_it_is() {
 fn below_the_min_compatibility_and_further_than_one_minor_there_is_no_plan() {
     let mut inventory = with_apiservers(&[37], vec![node("a", 36)]);
     let planned = |inventory: &Inventory, target| rollback::plan(inventory, &Policy::upstream(), m(target));
-    assert_eq!(planned(&inventory, 35), Planned::None(NoPlan::TooFarBack));
+    assert_eq!(planned(&inventory, 35), PlanOutcome::None(NoPlan::TooFarBack));
     inventory.min_compatibility = Some(m(37));
     assert_eq!(
         planned(&inventory, 36),
-        Planned::None(NoPlan::BelowMinCompatibility)
+        PlanOutcome::None(NoPlan::BelowMinCompatibility)
     );
     inventory.min_compatibility = Some(m(36));
     assert!(planned(&inventory, 36).plan().is_some());
@@ -192,16 +192,16 @@ fn below_the_min_compatibility_and_further_than_one_minor_there_is_no_plan() {
 fn a_node_that_cannot_be_planned_for_is_the_obstacle() {
     let mut unread = with_proxy("a", 37, 37, None);
     unread.proxies[0].version = None;
-    unread.proxies[0].unread = Some(Unread::Required);
+    unread.proxies[0].unread = Some(UnreadVersionEffect::Required);
     let made = back(&with_apiservers(&[37], vec![unread, node("b", 37)]), 36);
     let obstacle = made.obstacle.expect("a cannot go");
     assert_eq!(obstacle.object.as_deref(), Some("a"));
     assert_eq!(obstacle.rule, Some(&rules::rollback::KUBELET));
-    let cause = Cause::TooNew {
+    let cause = ObstacleCause::TooNew {
         component: Component::Kubelet,
         minor: m(37),
         target: m(36),
-        held: Held::Unread,
+        held: StuckReason::Unread,
     };
     assert_eq!(obstacle.cause, cause);
     assert!(made.steps.is_empty());

@@ -2,23 +2,23 @@
 
 use serde_json::{Map, Value, json};
 
-use super::shape::{is_age, is_version, ready_condition_status};
+use super::shape::{is_age_column_value, ready_condition_status, starts_like_kubernetes_version};
 use crate::inventory::labels::{K0S_ROLE, ROLE_PREFIX};
 
-/// A node, and the words of its line before its name and after its version.
-pub(super) struct Row<'w> {
+/// A parsed row of `kubectl get nodes`: the JSON of its Node, and the words before the name and after the version.
+pub(super) struct ParsedNodeRow<'w> {
     pub(super) node: Value,
     pub(super) before: &'w [&'w str],
     pub(super) after: &'w [&'w str],
 }
 
-/// Reads the words of a line as a row. If `is_inside_table` says that the line is inside the table, edited words are
-/// tolerated. `may_be_cut` is true for a last line without a line break.
+/// Parses the words of a line as a row of `kubectl get nodes`. If `is_inside_table`, an edited or missing age or an
+/// edited version is tolerated. `may_be_truncated` is true for a last line without a line break.
 pub(super) fn parse_node_row<'w>(
     words: &'w [&'w str],
     is_inside_table: bool,
-    may_be_cut: bool,
-) -> Option<Row<'w>> {
+    may_be_truncated: bool,
+) -> Option<ParsedNodeRow<'w>> {
     let status = 1 + words
         .get(1..)?
         .iter()
@@ -28,24 +28,26 @@ pub(super) fn parse_node_row<'w>(
         .iter()
         .any(|word| word.chars().all(char::is_alphabetic));
     let (roles, version, wide) = match &words[status + 1..] {
-        [roles, age, version, wide @ ..] if is_age(age) && (is_inside_table || is_version(version)) => {
+        [roles, age, version, wide @ ..]
+            if is_age_column_value(age) && (is_inside_table || starts_like_kubernetes_version(version)) =>
+        {
             (roles, version, wide)
         }
         [roles, _, version, wide @ ..] | [roles, version, wide @ ..]
-            if is_inside_table && !is_sentence && is_version(version) =>
+            if is_inside_table && !is_sentence && starts_like_kubernetes_version(version) =>
         {
             (roles, version, wide)
         }
         _ => return None,
     };
-    let is_short = version.matches('.').count() < 2 && (may_be_cut || version.len() < "v1.30".len());
+    let is_short = version.matches('.').count() < 2 && (may_be_truncated || version.len() < "v1.30".len());
     if is_short && wide.is_empty() {
         return None;
     }
     let mut labels = Map::new();
     for role in roles
         .split(',')
-        .filter(|role| !role.starts_with('<') && !is_age(role))
+        .filter(|role| !role.starts_with('<') && !is_age_column_value(role))
     {
         labels.insert(format!("{ROLE_PREFIX}{role}"), "".into());
     }
@@ -78,7 +80,7 @@ pub(super) fn parse_node_row<'w>(
         "spec": {"unschedulable": words[status].contains("SchedulingDisabled")},
         "status": {"conditions": [{"type": "Ready", "status": ready_condition_status(words[status])}], "nodeInfo": info},
     });
-    Some(Row {
+    Some(ParsedNodeRow {
         node,
         before: &words[..status - 1],
         after: wide,

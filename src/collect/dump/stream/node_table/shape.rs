@@ -9,9 +9,10 @@ const NAME: &str = "abcdefghijklmnopqrstuvwxyz0123456789-.";
 /// The replacement character, which stands for a byte that is not UTF-8, such as the no-break space of Windows-1252.
 const INVALID: &str = "\u{fffd}";
 
-/// The words of a line, without the bars, quotes and emphasis of Markdown. An invalid byte separates words. Alone on a
-/// line, such a byte is a word, because it may be the ellipsis that stands for rows, bare or in brackets.
-pub(super) fn words(line: &str) -> Vec<&str> {
+/// Splits a line into words, without the bars, quotes and emphasis of Markdown. An invalid UTF-8 byte separates words.
+/// If the line has nothing else but brackets, that byte is the one word, because it may be an ellipsis for omitted
+/// rows.
+pub(super) fn words_without_markdown(line: &str) -> Vec<&str> {
     let words =
         line.split(|c: char| c.is_whitespace() || matches!(c, '|' | '│' | char::REPLACEMENT_CHARACTER));
     let words = words.map(|word| word.trim_matches(['`', '*']));
@@ -22,14 +23,14 @@ pub(super) fn words(line: &str) -> Vec<&str> {
     words
 }
 
-/// Whether a line has no other word than bytes that are not UTF-8.
-pub(super) fn is_not_utf8(words: &[&str]) -> bool {
+/// Whether a line consists only of bytes that are not valid UTF-8.
+pub(super) fn is_only_invalid_utf8(words: &[&str]) -> bool {
     words == [INVALID]
 }
 
 /// The status of the Ready condition that a word of the column STATUS stands for.
-pub(super) fn ready_condition_status(word: &str) -> Option<&'static str> {
-    match word.split(',').next()? {
+pub(super) fn ready_condition_status(status_column: &str) -> Option<&'static str> {
+    match status_column.split(',').next()? {
         "Ready" => Some("True"),
         "NotReady" => Some("False"),
         "Unknown" => Some("Unknown"),
@@ -37,21 +38,21 @@ pub(super) fn ready_condition_status(word: &str) -> Option<&'static str> {
     }
 }
 
-pub(super) fn is_age(word: &str) -> bool {
-    let is_duration = is_start_of_age(word) && word.ends_with(['s', 'm', 'h', 'd', 'y']);
+pub(super) fn is_age_column_value(word: &str) -> bool {
+    let is_duration = is_start_of_age_column_value(word) && word.ends_with(['s', 'm', 'h', 'd', 'y']);
     is_duration || matches!(word, "<unknown>" | "<invalid>")
 }
 
-fn is_start_of_age(word: &str) -> bool {
+fn is_start_of_age_column_value(word: &str) -> bool {
     word.starts_with(|c: char| c.is_ascii_digit()) && is_made_of(word, "0123456789smhdy")
 }
 
-pub(super) fn is_version(word: &str) -> bool {
+pub(super) fn starts_like_kubernetes_version(word: &str) -> bool {
     word.starts_with("v1.")
 }
 
 /// Whether a word can be the name of a node, or the start of one. A line number or a date cannot.
-pub(super) fn is_name(word: &str) -> bool {
+pub(super) fn may_be_node_name(word: &str) -> bool {
     is_made_of(word, NAME)
         && (word.contains(|c: char| c.is_ascii_lowercase()) || word.parse::<Ipv4Addr>().is_ok())
 }
@@ -60,24 +61,28 @@ fn is_made_of(word: &str, characters: &str) -> bool {
     word.chars().all(|c| characters.contains(c))
 }
 
-/// Whether the words look like a row: a status, and a version after at most the roles and the age. A sentence has
-/// neither such a column nor the status as its second word.
+/// Whether the words contain a row of `kubectl get nodes`: a status such as `Ready`, and a version within the next
+/// three words. To rule out prose, the status must be the first or second word, or `<none>` or an age must precede the
+/// version.
 pub(super) fn contains_node_row(words: &[&str]) -> bool {
     let mut statuses = (0..words.len()).filter(|at| ready_condition_status(words[*at]).is_some());
     statuses.any(|at| {
         let rest = &words[at + 1..];
-        let version = rest.iter().take(3).position(|word| is_version(word));
+        let version = rest
+            .iter()
+            .take(3)
+            .position(|word| starts_like_kubernetes_version(word));
         version.is_some_and(|version| {
             at < 2
                 || rest[..version]
                     .iter()
-                    .any(|word| *word == "<none>" || is_age(word))
+                    .any(|word| *word == "<none>" || is_age_column_value(word))
         })
     })
 }
 
-/// The name in what looks like a row; empty if there is none, or more than one.
-pub(super) fn row_name<'w>(words: &[&'w str]) -> Option<&'w str> {
+/// The node's name, if the words look like a row of `kubectl get nodes`; an empty string if there is no name, or several.
+pub(super) fn node_name_if_table_row<'w>(words: &[&'w str]) -> Option<&'w str> {
     let mut names = words
         .array_windows()
         .filter(|[_, status]| ready_condition_status(status).is_some());
@@ -87,14 +92,15 @@ pub(super) fn row_name<'w>(words: &[&'w str]) -> Option<&'w str> {
     })
 }
 
-fn is_cut_status(word: &str) -> bool {
+fn is_prefix_of_ready_or_not_ready(word: &str) -> bool {
     ["Ready", "NotReady"]
         .iter()
         .any(|status| status.starts_with(word))
 }
 
-/// Whether the words start with what may be a name, and go on with nothing, a status or a version.
-pub(super) fn starts_like_row(words: &[&str]) -> bool {
+/// Whether the words begin like a row of `kubectl get nodes`: a possible node name, alone or followed by a status or a
+/// version.
+pub(super) fn starts_like_node_row(words: &[&str]) -> bool {
     let Some((first, rest)) = words.split_first() else {
         return false;
     };
@@ -104,48 +110,49 @@ pub(super) fn starts_like_row(words: &[&str]) -> bool {
             // A single word may be a name that was cut, so only the usual last words of a terminal session are excluded.
             [] => !matches!(*first, "exit" | "logout" | "clear" | "done" | "ok" | "thanks"),
             [status, ..] => {
-                is_cut_status(status)
+                is_prefix_of_ready_or_not_ready(status)
                     || ready_condition_status(status).is_some()
-                    || rest.iter().any(|word| is_version(word))
+                    || rest.iter().any(|word| starts_like_kubernetes_version(word))
             }
         }
 }
 
-/// Whether the words end with the start of a row: a name, and its status or what a cut left of it.
-pub(super) fn has_start_of_row(words: &[&str]) -> bool {
-    let is_column = |word: &&str| word.starts_with('<') || is_age(word);
+/// Whether the words contain the start of a `kubectl get nodes` row: a node name and its status, which may be truncated.
+pub(super) fn contains_start_of_node_row(words: &[&str]) -> bool {
+    let is_column = |word: &&str| word.starts_with('<') || is_age_column_value(word);
     (1..words.len()).any(|at| {
         let rest = &words[at + 1..];
-        let is_cut_early = rest.len() < 2 || matches!(rest, [_, age] if is_start_of_age(age));
+        let is_cut_early = rest.len() < 2 || matches!(rest, [_, age] if is_start_of_age_column_value(age));
         let is_status = matches!(ready_condition_status(words[at]), Some("True" | "False"));
-        is_name(words[at - 1])
-            && (rest.is_empty() && is_cut_status(words[at])
+        may_be_node_name(words[at - 1])
+            && (rest.is_empty() && is_prefix_of_ready_or_not_ready(words[at])
                 || is_status && (is_cut_early || rest.iter().take(2).any(is_column)))
     })
 }
 
-/// Whether the words are the start or the end of a row.
-pub(super) fn is_piece_of_row(words: &[&str]) -> bool {
-    let is_end =
-        |&[one, next]: &[&str; 2]| is_age(one) && is_version(next) || one == "<none>" && is_age(next);
+/// Whether the words are only the start or only the end of a row of `kubectl get nodes`.
+pub(super) fn is_partial_node_row(words: &[&str]) -> bool {
+    let is_end = |&[one, next]: &[&str; 2]| {
+        is_age_column_value(one) && starts_like_kubernetes_version(next)
+            || one == "<none>" && is_age_column_value(next)
+    };
     let is_row_alone = words.len() < 5 && words.get(1).is_some_and(|word| word.starts_with(['R', 'N']));
-    let lacks_version =
-        matches!(words, [_, status, _, age] if ready_condition_status(status).is_some() && is_age(age));
-    words.array_windows().any(is_end) || lacks_version || is_row_alone && has_start_of_row(words)
+    let lacks_version = matches!(words, [_, status, _, age] if ready_condition_status(status).is_some() && is_age_column_value(age));
+    words.array_windows().any(is_end) || lacks_version || is_row_alone && contains_start_of_node_row(words)
 }
 
 /// Whether a line says that something was left out, by dots or in words.
 pub(super) fn is_omission_marker(words: &[&str]) -> bool {
-    is_not_utf8(words)
-        || starts_with_dots(words)
-        || !is_command(words) && has_phrase_for_omitted_output(words)
+    is_only_invalid_utf8(words)
+        || starts_with_ellipsis(words)
+        || !is_shell_command(words) && has_phrase_for_omitted_output(words)
 }
 
-pub(super) fn ends_with_dots(words: &[&str]) -> bool {
-    starts_with_dots(&words[words.len().saturating_sub(1)..])
+pub(super) fn ends_with_ellipsis(words: &[&str]) -> bool {
+    starts_with_ellipsis(&words[words.len().saturating_sub(1)..])
 }
 
-fn starts_with_dots(words: &[&str]) -> bool {
+fn starts_with_ellipsis(words: &[&str]) -> bool {
     let is_opening = |c: char| "#/[(<{-_\\".contains(c);
     let mut bare = words.iter().map(|word| word.trim_start_matches(is_opening));
     bare.find(|word| !word.is_empty()).is_some_and(|word| {
@@ -205,7 +212,7 @@ pub(super) fn has_phrase_for_omitted_output(words: &[&str]) -> bool {
 }
 
 /// Whether a line is a command, with or without a prompt.
-pub(super) fn is_command(words: &[&str]) -> bool {
+pub(super) fn is_shell_command(words: &[&str]) -> bool {
     words.iter().any(|word| word.ends_with("kubectl"))
         || words
             .windows(2)
@@ -216,7 +223,7 @@ pub(super) fn is_command(words: &[&str]) -> bool {
 /// Whether a line is a command, a prompt or a comment.
 pub(super) fn is_command_prompt_or_comment(words: &[&str]) -> bool {
     let is_prompt = |word: &&str| word.ends_with(['$', '#', '%', '>']) || word.contains(['@', '❯', '➜', 'λ']);
-    is_command(words)
+    is_shell_command(words)
         || words.first().is_some_and(|word| word.starts_with('#'))
         || words
             .iter()
@@ -225,8 +232,8 @@ pub(super) fn is_command_prompt_or_comment(words: &[&str]) -> bool {
             .any(is_prompt)
 }
 
-/// Whether a line says nothing about the rows around it: a rule, a code fence, a tag, or a warning of kubectl.
-pub(super) fn is_decoration_or_warning(line: &str, words: &[&str]) -> bool {
+/// Whether a line can be ignored inside a table: a horizontal rule, a code fence, an HTML tag, or a warning of kubectl.
+pub(super) fn is_markup_or_kubectl_warning(line: &str, words: &[&str]) -> bool {
     let is_rule = |word: &&str| {
         word.chars()
             .all(|c| "-:=+_~".contains(c) || ('─'..='╿').contains(&c))
@@ -257,7 +264,7 @@ pub(super) fn is_decoration_or_warning(line: &str, words: &[&str]) -> bool {
         || first.eq_ignore_ascii_case("warning:")
 }
 
-/// Whether a line is a remark in brackets, which people put in place of rows.
+/// Whether a line is a remark in brackets, such as `(10 workers)`, which people write in place of table rows.
 pub(super) fn is_remark_in_brackets(words: &[&str]) -> bool {
     words
         .first()

@@ -17,5 +17,5 @@ mod progress;
 mod tests;
 mod text;
 
-pub(super) use document::collect_objects_from_document;
-pub(super) use progress::End;
+pub(super) use document::collect_objects_from_yaml_document;
+pub(super) use progress::YamlDocumentEnd;

@@ -5,27 +5,28 @@ use std::cell::{Cell, RefCell};
 
 use crate::collect::dump::error::DumpError;
 
-pub(super) struct Progress {
+pub(super) struct SharedYamlState {
     failure: RefCell<Option<DumpError>>,
-    /// The bytes that the parser has read since its last event. It keeps a value in memory until the value ends.
+    /// How many bytes the YAML parser has read since its last event. This is limited, because the parser keeps a value
+    /// in memory until it ends.
     pub(super) bytes: Cell<usize>,
-    pub(super) members: Cell<Members>,
-    /// The size that aliases may still expand to.
+    pub(super) members: Cell<TopLevelKeysSoFar>,
+    /// How many more bytes YAML aliases may expand to.
     pub(super) aliases: Cell<usize>,
-    /// Whether the text has a mask of Troubleshoot, whose stars were replaced with
-    /// [`PLAIN_STARS`](super::text::PLAIN_STARS) for the parser.
+    /// Whether the YAML has a value that the support bundle tool Troubleshoot masked, such as `***HIDDEN***`. Its first
+    /// stars were replaced with [`PLAIN_STARS`](super::text::PLAIN_STARS), so that the parser does not see an alias.
     pub(super) has_troubleshoot_mask: Cell<bool>,
-    /// What follows the document.
-    pub(super) end: Cell<End>,
+    /// What ended the YAML document: a separator, other text or the end of the file.
+    pub(super) end: Cell<YamlDocumentEnd>,
 }
 
-/// Which members the root object has had.
+/// Which top-level keys a YAML document has had so far. They show whether it was truncated.
 #[derive(Clone, Copy, Default)]
 #[expect(
     clippy::struct_excessive_bools,
     reason = "each is a separate fact about the object"
 )]
-pub(super) struct Members {
+pub(super) struct TopLevelKeysSoFar {
     pub(super) has_kind: bool,
     /// Whether the object seems unfinished: it has `items` and no member after them, or nothing but an `apiVersion`.
     pub(super) is_open: bool,
@@ -34,20 +35,21 @@ pub(super) struct Members {
     pub(super) has_kind_after_items: bool,
 }
 
-impl Members {
-    /// Whether the text ends before the object does. kubectl writes keys in alphabetical order, so a text that was cut
-    /// early has no kind yet. The lists of support bundles have no kind at all, but metadata after their items.
-    pub(super) const fn indicate_truncated_object(self) -> bool {
+impl TopLevelKeysSoFar {
+    /// Whether these keys show that the document was truncated. kubectl writes keys in alphabetical order, so a list
+    /// that was truncated early has no `kind`. The lists of support bundles have no `kind` either, but `metadata` after
+    /// their items.
+    pub(super) const fn suggests_document_is_truncated(self) -> bool {
         !self.has_kind && self.is_open
     }
 }
 
-/// What follows a document.
+/// What ends a YAML document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::collect::dump::stream) enum End {
+pub(in crate::collect::dump::stream) enum YamlDocumentEnd {
     /// A document separator: `---` or `...`.
     Separator,
-    /// Something that is not YAML: a prompt, a code fence, logs, JSON.
+    /// The YAML document is followed by text that is not YAML: a prompt, a code fence, logs or JSON.
     Text,
     /// The file ends after the document, with a line break.
     Last,
@@ -55,7 +57,7 @@ pub(in crate::collect::dump::stream) enum End {
     Unended,
 }
 
-impl Progress {
+impl SharedYamlState {
     /// The state at the start of a document; `alias_expansion_budget` is the size that its aliases may expand to.
     pub(super) fn new(alias_expansion_budget: usize) -> Self {
         Self {
@@ -64,11 +66,11 @@ impl Progress {
             bytes: Cell::default(),
             members: Cell::default(),
             has_troubleshoot_mask: Cell::default(),
-            end: Cell::new(End::Last),
+            end: Cell::new(YamlDocumentEnd::Last),
         }
     }
 
-    /// Keeps the first error.
+    /// Stores an error from reading the YAML, unless an earlier one is stored.
     pub(super) fn record_failure(&self, error: DumpError) {
         self.failure.borrow_mut().get_or_insert(error);
     }

@@ -4,25 +4,25 @@ use std::collections::HashMap;
 use std::fmt::Write;
 use std::io::Read;
 
-use super::events::Json;
-use super::progress::Progress;
-use super::text::DocumentText;
-use crate::collect::dump::stream::line_kind::Root;
-use crate::collect::dump::text_buffer::{Lines, Marks, TextBuffer};
+use super::events::YamlToJsonReader;
+use super::progress::SharedYamlState;
+use super::text::YamlDocumentChars;
+use crate::collect::dump::stream::line_kind::YamlRootKind;
+use crate::collect::dump::text_buffer::{LineNumbering, SourceMap, TextBuffer};
 
 /// The JSON of a document that starts in line 1, read a few bytes at a time, and its marks.
-fn read(text: &str) -> Result<(String, Marks), String> {
-    let mut buffer = TextBuffer::new(Box::new(text.as_bytes()), "f".into(), Lines::Original);
-    let (progress, marks) = (Progress::new(16 << 20), Marks::default());
-    let (start, mut seems_to_hold_node_or_pod) = (buffer.place_at(0), false);
-    let text = DocumentText::new(
+fn read(text: &str) -> Result<(String, SourceMap), String> {
+    let mut buffer = TextBuffer::new(Box::new(text.as_bytes()), "f".into(), LineNumbering::Original);
+    let (progress, marks) = (SharedYamlState::new(16 << 20), SourceMap::default());
+    let (start, mut seems_to_hold_node_or_pod) = (buffer.position_at(0), false);
+    let text = YamlDocumentChars::new(
         &mut buffer,
         &progress,
         &mut seems_to_hold_node_or_pod,
-        Root::Other,
+        YamlRootKind::Other,
         0,
     );
-    let mut json = Json::new(text, &progress, marks.clone(), start);
+    let mut json = YamlToJsonReader::new(text, &progress, marks.clone(), start);
     let (mut all, mut some) = (Vec::new(), [0; 7]);
     loop {
         match json.read(&mut some) {
