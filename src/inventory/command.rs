@@ -8,10 +8,14 @@ const IDLE: [&str; 3] = ["sleep", "pause", "true"];
 
 const SHELLS: [&str; 6] = ["sh", "ash", "bash", "dash", "ksh", "zsh"];
 
-/// The shell keywords and wrappers that can come before the name of the program in a command.
-const BEFORE_PROGRAM: [&str; 13] = [
-    "!", "{", "do", "elif", "else", "env", "exec", "if", "nohup", "sudo", "then", "until", "while",
+/// The shell keywords that can come before the name of the program in a command.
+const BEFORE_PROGRAM: [&str; 10] = [
+    "!", "{", "do", "elif", "else", "exec", "if", "then", "until", "while",
 ];
+
+/// The programs that start another program, which can be any of their arguments.
+const WRAPPERS: &str = "catatonit chroot chrt command dumb-init env flock go-runner gosu ionice nice nohup nsenter \
+                        runuser setpriv setsid stdbuf su su-exec sudo taskset time timeout tini unshare xargs";
 
 /// The shell builtins that run a file or a string as further commands.
 const RUN_OTHERS: [&str; 3] = [".", "eval", "source"];
@@ -65,27 +69,41 @@ fn inline_shell_script(arguments: &[String]) -> Option<&str> {
     None
 }
 
-/// Whether a script has a command that does not show what it starts: a variable, a script file, or a wrapper.
+/// Whether a script has a command that does not show what it starts.
 fn may_start_unknown_program(script: &str) -> bool {
-    let is_program = |word: &&str| {
-        !BEFORE_PROGRAM.contains(word) && !word.contains('=') && !word.starts_with(['-', '<', '>'])
-    };
-    let commands = script.lines().filter(|line| !line.trim_start().starts_with('#'));
-    let mut programs = commands
-        .flat_map(|line| line.split([';', '&', '|', '(', '`']))
-        .filter_map(|command| command.split_whitespace().find(is_program))
-        .map(|program| program.trim_matches(['"', '\'', ')']));
-    programs.any(|program| {
-        let name = file_name(program);
-        let is_own_file = program
-            .rsplit_once('/')
-            .is_some_and(|(directory, _)| !TOOL_DIRECTORIES.contains(&directory));
-        program.starts_with('$')
-            || is_own_file && !IDLE.contains(&name)
-            || name.rsplit_once('.').is_some_and(|(_, ending)| ending == "sh")
-            || SHELLS.contains(&name)
-            || RUN_OTHERS.contains(&name)
-    })
+    let lines = script.lines().filter(|line| !line.trim_start().starts_with('#'));
+    let commands = lines.flat_map(|line| line.split([';', '&', '|', '(', '`']));
+    commands
+        .flat_map(words_that_may_be_programs)
+        .any(hides_what_it_starts)
+}
+
+/// The program of a shell command and, if that is a wrapper, its arguments.
+fn words_that_may_be_programs(command: &str) -> impl Iterator<Item = &str> {
+    let mut words = (command.split_whitespace())
+        .filter(|word| !BEFORE_PROGRAM.contains(word) && !word.contains('='))
+        .filter(|word| {
+            !word
+                .trim_start_matches(char::is_numeric)
+                .starts_with(['-', '<', '>'])
+        })
+        .map(|word| word.trim_matches(['"', '\'', ')']));
+    let program = words.next();
+    let is_wrapper = program.is_some_and(|program| WRAPPERS.split(' ').any(|it| it == file_name(program)));
+    program.into_iter().chain(words.filter(move |_| is_wrapper))
+}
+
+/// Whether a program is a variable, a script file, a shell, or a file that is not a standard tool.
+fn hides_what_it_starts(program: &str) -> bool {
+    let name = file_name(program);
+    let is_own_file = program
+        .rsplit_once('/')
+        .is_some_and(|(directory, _)| !TOOL_DIRECTORIES.contains(&directory));
+    program.starts_with('$')
+        || is_own_file && !IDLE.contains(&name)
+        || name.rsplit_once('.').is_some_and(|(_, ending)| ending == "sh")
+        || SHELLS.contains(&name)
+        || RUN_OTHERS.contains(&name)
 }
 
 #[cfg(test)]
@@ -113,6 +131,11 @@ mod tests {
             ],
             &["sh", "-ec", "#!/bin/sh\necho \"$(date) a/b\"\nexec /tools/pause"],
             &["sh", "-c", "--", "X=/a/b sleep $TIME"],
+            &[
+                "sh",
+                "-c",
+                "timeout 5 /usr/sbin/conntrack -F 2>/dev/null; exec tini -- sleep 60",
+            ],
         ] {
             for component in [Component::KubeProxy, Component::CloudControllerManager] {
                 assert!(is_other_program(arguments, component), "{arguments:?}");
@@ -141,6 +164,10 @@ mod tests {
             &["sh", "-c", "exec \"$PROGRAM\""],
             &["sh", "-c", "$(PROGRAM) --v=2"],
             &["sh", "-c", "exec env A=1 /go-runner"],
+            &["sh", "-c", "exec tini -- /entrypoint.sh"],
+            &["sh", "-c", "exec nice -n -10 /scripts/start"],
+            &["sh", "-c", "/usr/bin/sudo -u proxy timeout 0 \"$PROGRAM\""],
+            &["sh", "-c", "exec go-runner start.sh"],
         ] {
             assert!(
                 !is_other_program(arguments, Component::KubeProxy),
