@@ -2,6 +2,7 @@
 //! changes by replacing a link to a directory. If a new file cannot be used, the previous content stays in use.
 //! The exception is a list of callers that is emptied or removed: that is how access is revoked.
 
+use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
@@ -103,15 +104,15 @@ impl WatchedFiles {
 
 fn read_files(files: &[PathBuf], missing_is_empty: bool) -> Result<Vec<Vec<u8>>, String> {
     let read = |file: &PathBuf| {
-        let content = match fs::metadata(file) {
-            Ok(metadata) if metadata.len() > LARGEST => {
-                return Err(format!("{} is larger than 4 MiB", escaped_path(file)));
+        let mut content = Vec::new();
+        match fs::File::open(file).and_then(|opened| opened.take(LARGEST + 1).read_to_end(&mut content)) {
+            Ok(length) if length as u64 > LARGEST => {
+                Err(format!("{} is larger than 4 MiB", escaped_path(file)))
             }
-            Ok(_) => fs::read(file),
+            Ok(_) => Ok(content),
             Err(error) if missing_is_empty && error.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
-            Err(error) => Err(error),
-        };
-        content.map_err(|error| format!("{} cannot be read: {error}", escaped_path(file)))
+            Err(error) => Err(format!("{} cannot be read: {error}", escaped_path(file))),
+        }
     };
     files.iter().map(read).collect()
 }
