@@ -203,7 +203,7 @@ static IMAGE_FIRST: Precautions = Precautions {
 #. {if:1.31}{if:Ubuntu 20.04}**First change the image of the nodes with Ubuntu 20.04.**
 #. {if:1.31}{if:dropped-system}Once kOps 1.36 or newer has updated the cluster, a replaced node with such an image does not return.
 #! {if:1.31}{if:dropped-system}{unless:1.36}Set a newer `image` with `kops edit instancegroup`. Then update the cluster and roll those groups, with the kOps that last updated it.
-#. {if:1.31}{if:dropped-system}{unless:1.36}Or keep the image and use kOps 1.35 or older, unless a newer one has already updated the cluster.",
+#. {if:1.31}{if:dropped-system}{unless:1.36}Or keep the image and use no kOps newer than 1.35, unless one has already updated the cluster.",
     ..NO_PRECAUTIONS
 };
 

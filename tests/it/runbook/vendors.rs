@@ -76,7 +76,7 @@ fn a_system_that_kops_drops_gets_another_image_above_each_command() {
     ] {
         let (cluster, words) = (kops_with("v1.32.9", "v1.32.9", system), "-t 1.33 --finish-nodes");
         let first = format!("First change the image of the nodes with {name}.");
-        let (page, other_way) = (cluster.runbook(words), "kOps 1.35 or older");
+        let (page, other_way) = (cluster.runbook(words), "no kOps newer than 1.35");
         page.lacks("**Use kOps 1.36.3");
         (page.step(1)).has_in_order(&[
             &first,
@@ -118,7 +118,7 @@ fn a_system_that_kops_drops_is_a_risk_of_each_step_that_needs_kops_1_36() {
                 "Ubuntu 20.04 is not supported from kOps 1.36 on",
                 "kops update cluster",
             ])
-            .lacks("1.35 or older");
+            .lacks("newer than 1.35");
     }
 }
 
