@@ -1,5 +1,6 @@
-//! What the form v5 adds to saved files: plain causes of gaps, taints, two systems, the time of a dump, and that nodes
-//! came from a table. The first release with that form wrote all files in the folder `v5`.
+//! What the form v5 adds to saved files: plain causes of gaps, taints, two systems, the time of a dump, that nodes
+//! came from a table, and DaemonSets that could not be read. The first release that could save each of these wrote its files
+//! in the folder `v5`.
 
 use serde_json::{Value, json};
 
@@ -48,6 +49,28 @@ fn only_the_runbook_of_a_saved_table_asks_for_the_objects() {
             let runbook = run(&["-f", &file, "--target=+1", "-o", "runbook"]).stdout;
             let runbook = String::from_utf8_lossy(&runbook);
             assert_eq!(runbook.contains("kubectl get nodes -o json"), asks, "{file}");
+        }
+    }
+}
+
+#[test]
+fn its_files_keep_what_a_live_run_knew_of_daemon_sets_outside_kube_system() {
+    // The keys of the findings, and whether each gap is required.
+    for (name, expected) in [
+        (
+            "daemonset-template",
+            json!([["version-skew/cloud-controller-manager-post-upgrade"], []]),
+        ),
+        ("daemonsets-refused", json!([[], [false]])),
+    ] {
+        for ending in ENDINGS {
+            let file = format!("v5/{name}.{ending}");
+            let now = report(&["-f", &file, "--target=+1"]);
+            let read = json!([
+                sorted(&now["findings"], |finding| finding["key"].clone()),
+                sorted(&now["notAssessed"], |gap| gap["required"].clone()),
+            ]);
+            assert_eq!(read, expected, "{file}");
         }
     }
 }
