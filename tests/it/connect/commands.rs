@@ -2,6 +2,8 @@
 
 use std::sync::atomic::Ordering;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 
 use super::access_proxy::{AccessProxy, BLOCKED, kubeconfig};
@@ -183,4 +185,28 @@ fn the_first_line_of_a_dump_has_no_command_for_the_current_context() {
     Page(skew(["-f", dump]).stdout)
         .has("blocks 1.36: add --target 1.36")
         .lacks("kubectl skew");
+}
+
+#[test]
+fn every_command_of_a_runbook_names_the_certificate_files_of_its_run() {
+    let proxy = AccessProxy::start();
+    let authority = proxy.cluster["certificate-authority-data"].as_str().unwrap();
+    let key = rcgen::KeyPair::generate().unwrap();
+    let certificate = rcgen::CertificateParams::default().self_signed(&key).unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let flags = [
+        ("certificate-authority", STANDARD.decode(authority).unwrap()),
+        ("client-certificate", certificate.pem().into_bytes()),
+        ("client-key", key.serialize_pem().into_bytes()),
+    ]
+    .map(|(flag, content)| {
+        let path = folder.path().join(flag);
+        std::fs::write(&path, content).unwrap();
+        format!("--{flag} {}", path.display())
+    });
+    let file = kubeconfig("prod", "k", &proxy.cluster, &json!({"token": BLOCKED}));
+    let words = format!("--target 1.35 -o runbook {}", flags.join(" "));
+    for command in commands_of(&proxy.skew(&[&file], &words).stdout, "kubectl ") {
+        assert!(flags.iter().all(|flag| command.contains(flag)), "{command}");
+    }
 }
