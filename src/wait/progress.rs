@@ -247,8 +247,8 @@ fn could_gap_hide_awaited_object(gap: &Gap, condition: &Condition, current_clust
 }
 
 /// Whether a failed read of DaemonSets outside kube-system, or of their pods, could hide a pod that the condition waits
-/// for, so that the wait must go on. If the failure would not change a report's verdict, this is true only if
-/// `objects_found` is empty or such a DaemonSet has been seen.
+/// for, so that the wait must go on. A read that a report can do without holds the wait only if the condition has matched
+/// nothing else (`objects_found` is empty), or if such a DaemonSet has been seen.
 fn could_gap_hide_awaited_daemon_set(
     missing_data: &Gap,
     failed_read: &ReadGap,

@@ -148,8 +148,8 @@ impl<'a> RuleContext<'a> {
             .filter(|_| self.rollback.is_none())
     }
 
-    /// The minor to check for a kubelet or kube-proxy: `running_minor`, unless it changes together with its node's
-    /// kube-apiserver in a simulated upgrade or rollback.
+    /// The minor to check for a kubelet or kube-proxy. If it changes together with its node's kube-apiserver, that is the
+    /// minor which the simulated upgrade or rollback gives it; otherwise `running_minor`.
     pub(super) fn minor_after_simulated_control_plane_change(
         &self,
         running_minor: Minor,
