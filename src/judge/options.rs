@@ -214,7 +214,8 @@ impl Options {
             &question,
             inventory,
             self.allow_reached,
-            self.is_one_of_many,
+            // The preflight check of each cluster fails as it would alone, so a target that has been passed stops it.
+            self.is_one_of_many && !self.preflight,
         );
         if reached.is_some() {
             (question.target, question.rollback) = (None, false);

@@ -4,8 +4,10 @@ use super::judgement::{ExpectedProgress, Judgement, UpgradeOutcome};
 use super::model::{FindingRow, Report};
 use crate::inventory::gap::Gap;
 use crate::plan::rest::TargetProgress;
+use crate::plan::steps::{Reason, Step};
 use crate::policy::evidence::{Evidence, Path};
 use crate::policy::gate::Gate;
+use crate::policy::rules::Rule;
 use crate::policy::verdict::Severity;
 use crate::risks::{Risk, Unchecked};
 
@@ -14,6 +16,9 @@ pub(crate) enum GateFailureCause<'a> {
     Finding(&'a FindingRow),
     Gap(&'a Gap),
     Risk(&'a Risk),
+    /// `--preflight` has found a step that must come before the control plane upgrade, which would otherwise break this
+    /// rule. No finding says so, because nothing would be too far behind the kube-apiserver.
+    StepFirst(&'a Step, &'static Rule),
     /// `--verify` has found a component that has not reached the target version.
     Left(&'a TargetProgress),
     /// `--verify` cannot confirm that the target is reached, because the patch version of a component is unknown.
@@ -40,7 +45,7 @@ pub(crate) enum PreflightAnswer {
 }
 
 impl<'a> GateFailureCause<'a> {
-    /// The key of the finding or risk. Other causes have none: an unfinished upgrade is `not-done`, and missing data is
+    /// The key of the finding, risk or rule. Other causes have none: an unfinished upgrade is `not-done`, and missing data is
     /// `not-assessed`.
     pub(crate) fn finding_or_risk_key(self) -> &'a str {
         match self {
@@ -48,6 +53,7 @@ impl<'a> GateFailureCause<'a> {
             Self::Left(_) | Self::AllLeaving => "not-done",
             Self::Gap(_) | Self::UnknownPatch(_) | Self::Drains(_) => "not-assessed",
             Self::Risk(risk) => risk.key(),
+            Self::StepFirst(_, rule) => rule.key(),
         }
     }
 }
@@ -74,8 +80,8 @@ impl Report {
 }
 
 impl Judgement {
-    /// Why the gate fails, in this order: components that have not reached the target, findings, missing data, and risks.
-    /// Empty if it passes.
+    /// Why the gate fails, in this order: components that have not reached the target, findings, a step that must come
+    /// first, missing data, and risks. Empty if it passes.
     pub(crate) fn gate_failure_causes(&self) -> impl Iterator<Item = GateFailureCause<'_>> {
         let verifies = self.expects == ExpectedProgress::AtTarget;
         let rest = self.rest.as_ref().filter(|_| verifies);
@@ -96,10 +102,36 @@ impl Judgement {
         (left.map(GateFailureCause::Left).into_iter())
             .chain(are_all_leaving.then_some(GateFailureCause::AllLeaving))
             .chain(findings.map(GateFailureCause::Finding))
+            .chain(self.step_that_stops_preflight())
             .chain(gaps.map(GateFailureCause::Gap))
             .chain(unknown.map(GateFailureCause::UnknownPatch))
             .chain(risks.map(GateFailureCause::Risk))
             .chain(self.skipped_checks_failing_gate().map(GateFailureCause::Drains))
+    }
+
+    /// The steps of the plan before its first control plane upgrade, and that upgrade. `None` if the plan has none.
+    pub(crate) fn steps_before_first_upgrade(&self) -> Option<(&[Step], &Step)> {
+        let steps = &self.plan_including_patch_steps()?.steps;
+        let first = steps.iter().position(|step| step.kind.moves_apiservers())?;
+        Some((&steps[..first], &steps[first]))
+    }
+
+    /// The first step that the next control plane upgrade needs, as a cause for `--preflight` to fail. A step that
+    /// resolves a blocker is left to that finding, which a waiver may accept.
+    fn step_that_stops_preflight(&self) -> Option<GateFailureCause<'_>> {
+        let (earlier, upgrade) = self
+            .steps_before_first_upgrade()
+            .filter(|_| self.asks_preflight)?;
+        let resolves_blocker = |step: &Step| {
+            (self.findings.iter())
+                .any(|it| it.severity == Severity::Blocker && it.steps.contains(&step.number))
+        };
+        earlier.iter().find_map(|step| match step.reason {
+            Reason::BeforeHop { rule, hop, .. } if hop == upgrade.to && !resolves_blocker(step) => {
+                Some(GateFailureCause::StepFirst(step, rule))
+            }
+            _ => None,
+        })
     }
 
     /// Whether the gate fails because the check in `unchecked` was not made.

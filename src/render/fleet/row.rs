@@ -202,6 +202,7 @@ fn gate_failure_category(row: &FleetRow) -> Option<ClusterCategory> {
         }
         GateFailureCause::Risk(_) => ClusterCategory::new(1, "with a risk that fails the gate"),
         GateFailureCause::Finding(_) => ClusterCategory::new(2, "with a finding that fails the gate"),
+        GateFailureCause::StepFirst(..) => ClusterCategory::new(3, "with a step to do first"),
     })
 }
 

@@ -99,8 +99,8 @@ output! {
         /// The checks of node drains and of k0s controllers that could not be made.
         not_checked: Vec<NotChecked>,
         /// Why the check fails: the keys of findings and risks, `not-assessed` if required data is missing or a required
-        /// check of drains was not made, and with `--verify` `not-done` while the upgrade is unfinished. Empty if the check
-        /// passes.
+        /// check of drains was not made, with `--verify` `not-done` while the upgrade is unfinished, and with `--preflight`
+        /// the key of a rule for which a step must come first. Empty if the check passes.
         gate_causes: Vec<Text>,
         /// What has yet to reach the target version; null without a target, and for a target below the control plane.
         progress: Option<Progress>,

@@ -120,6 +120,7 @@ fn gate_case(report: &Judgement) -> TestCase {
         Some(
             cause @ (GateFailureCause::Finding(_)
             | GateFailureCause::Risk(_)
+            | GateFailureCause::StepFirst(..)
             | GateFailureCause::Left(_)
             | GateFailureCause::AllLeaving),
         ) => Outcome::Failed {

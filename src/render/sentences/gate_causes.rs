@@ -19,7 +19,7 @@ const FAILS: &str = "Gate fails: ";
 pub(super) const ALL_LEAVING: &str = "every node of the upgrade is leaving, and no replacement has joined";
 
 /// One reason why the check fails a pipeline, as "key: description".
-fn describe_cause(cause: GateFailureCause<'_>, report: &Judgement) -> String {
+pub(in crate::render) fn describe_cause(cause: GateFailureCause<'_>, report: &Judgement) -> String {
     let seen = match cause {
         GateFailureCause::Finding(finding) => title(&finding.evidence),
         GateFailureCause::Gap(gap) => gap_texts_for_report(gap, report).reason,
@@ -30,6 +30,13 @@ fn describe_cause(cause: GateFailureCause<'_>, report: &Judgement) -> String {
                 &PoolsOfNodes::new(&report.nodes),
             ))
             .unshortened_text(),
+        GateFailureCause::StepFirst(step, _) => {
+            format!(
+                "step {} is {}",
+                step.number,
+                super::plan::step_reason_text(&step.reason)
+            )
+        }
         GateFailureCause::AllLeaving => ALL_LEAVING.to_owned(),
         GateFailureCause::Drains(unchecked) => risk::what_was_not_checked_and_why(unchecked),
         GateFailureCause::UnknownPatch(rest) => unknown_patch_version_note(report, rest).unwrap_or_default(),
@@ -102,7 +109,7 @@ pub(in crate::render) fn causes_not_implied_by_verdict(
         GateFailureCause::Gap(_) => {
             report.verdict != Verdict::Unknown || report.target.is_none() && report.in_policy.is_some()
         }
-        GateFailureCause::Risk(_) | GateFailureCause::Drains(_) => true,
+        GateFailureCause::Risk(_) | GateFailureCause::StepFirst(..) | GateFailureCause::Drains(_) => true,
         GateFailureCause::Left(_) | GateFailureCause::AllLeaving | GateFailureCause::UnknownPatch(_) => false,
     })
 }

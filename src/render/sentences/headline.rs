@@ -338,14 +338,19 @@ pub(super) fn explanation_of_ready_verdict(
         (TargetKind::Patch, _) => patch_upgrade_progress_text(report),
         (_, None) => "no node needs an upgrade first".to_owned(),
         (_, Some(step)) => {
-            let who = match (step.kind, step.component) {
-                (StepKind::Kubelets, _) => pools.phrase_for_nodes(&step.nodes),
-                (_, Some(component)) => component.to_string(),
-                (StepKind::KubeProxy, None) => "kube-proxy".to_owned(),
-                _ => "the rest of the control plane".to_owned(),
-            };
+            let who = what_step_upgrades(step, pools);
             format!("follow the plan, which upgrades {who} in step {}", step.number)
         }
+    }
+}
+
+/// The pools or the component that a step before a control plane upgrade changes.
+pub(super) fn what_step_upgrades(step: &Step, pools: &PoolsOfNodes<'_>) -> String {
+    match (step.kind, step.component) {
+        (StepKind::Kubelets, _) => pools.phrase_for_nodes(&step.nodes),
+        (_, Some(component)) => component.to_string(),
+        (StepKind::KubeProxy, None) => "kube-proxy".to_owned(),
+        _ => "the rest of the control plane".to_owned(),
     }
 }
 

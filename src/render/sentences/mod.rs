@@ -71,8 +71,8 @@ pub(crate) use gap::{gap_texts_for_report, sentence_above_grant_commands};
 #[cfg(feature = "server")]
 pub(crate) use gate_causes::verdict_with_gate_failure_reasons;
 pub(super) use gate_causes::{
-    append_gate_failure_reasons, causes_not_implied_by_verdict, failure_lines_not_implied_by_verdict,
-    gate_failure_lines, gate_failure_lines_below_headline,
+    append_gate_failure_reasons, causes_not_implied_by_verdict, describe_cause,
+    failure_lines_not_implied_by_verdict, gate_failure_lines, gate_failure_lines_below_headline,
 };
 pub(super) use headline::{
     is_finding_stated_in_headline, is_next_minor_blocked, missing_data_named_in_headline,

@@ -4,7 +4,8 @@ use super::finding::title;
 use super::gap::brief_missing_data_reason;
 use super::headline::{
     clauses_explaining_blocked_verdict, exclusions_and_assumptions_phrase, explanation_of_ready_verdict,
-    missing_data_named_in_headline, out_of_policy_today_clause, why_gap_leaves_verdict_unknown,
+    missing_data_named_in_headline, out_of_policy_today_clause, what_step_upgrades,
+    why_gap_leaves_verdict_unknown,
 };
 use super::line::{Headline, HeadlineClause};
 use super::numbers::count_with_noun;
@@ -15,6 +16,7 @@ use super::risk;
 use super::verdict::{assumed, excluded_nodes_text};
 use super::waivers::lines_of_waivers_in_force;
 use crate::inventory::gap::{Capability, Gap};
+use crate::plan::steps::{Reason, Step};
 use crate::report::{
     FindingRow, GateFailureCause, Judgement, PreflightAnswer, Severity, UpgradeOutcome, Verdict,
 };
@@ -80,6 +82,8 @@ struct PreflightFailureCauses<'a> {
     unhealthy: Vec<&'a Risk>,
     /// The findings that fail `--preflight`, except the one that the target skips a minor version.
     findings: Vec<&'a FindingRow>,
+    /// A step that the control plane upgrade needs, although no finding says so.
+    step_first: Option<&'a Step>,
     gaps: Vec<&'a Gap>,
     /// The risks that fail `--preflight` only with `--fail-on-risk`.
     other_risks: Vec<&'a Risk>,
@@ -97,6 +101,7 @@ impl<'a> PreflightFailureCauses<'a> {
                 {
                     causes.findings.push(own);
                 }
+                GateFailureCause::StepFirst(step, _) => causes.step_first = Some(step),
                 GateFailureCause::Gap(own) => causes.gaps.push(own),
                 _ => {}
             }
@@ -145,6 +150,8 @@ fn clauses_for_failed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
         }
         None => {}
     }
+    let step_first = causes.step_first.map(|step| what_step_upgrades(step, pools));
+    clauses.extend(step_first.map(|who| format!("upgrade {who} first").into()));
     if let Some(first) = causes.gaps.first() {
         let main = missing_data_named_in_headline(report).filter(|gap| causes.gaps.contains(gap));
         clauses.push(why_gap_leaves_verdict_unknown(main.unwrap_or(first), report).into());
@@ -155,8 +162,8 @@ fn clauses_for_failed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
     clauses
 }
 
-/// The lines below the answer GO of `--preflight`: the risks up to the control plane upgrade, what was not assessed, and
-/// the waivers, exclusions and assumptions.
+/// The lines below the answer GO of `--preflight`: a step that the plan does first, the risks up to the control
+/// plane upgrade, what was not assessed, and the waivers, exclusions and assumptions.
 pub(in crate::render) fn notes_for_passed_preflight(report: &Judgement) -> Vec<String> {
     let steps = report
         .plan_including_patch_steps()
@@ -184,12 +191,26 @@ pub(in crate::render) fn notes_for_passed_preflight(report: &Judgement) -> Vec<S
             brief_missing_data_reason(&gap.reason)
         )
     });
-    (risks.chain(later).chain(gaps))
+    (note_on_optional_step_before_upgrade(report).into_iter())
+        .chain(risks.chain(later).chain(gaps))
         .chain(report.unchecked().iter().map(risk::what_was_not_checked_and_why))
         .chain(lines_of_waivers_in_force(report))
         .chain(report.excluded.iter().map(excluded_nodes_text))
         .chain(report.assumed.iter().map(assumed))
         .collect()
+}
+
+/// The line below GO for a step that a plan in lockstep does first, although the policy lets it wait. The check cannot
+/// know which plan its reader follows, and the later steps of a runbook that has this step rely on it.
+fn note_on_optional_step_before_upgrade(report: &Judgement) -> Option<String> {
+    let (earlier, _) = report.steps_before_first_upgrade()?;
+    let step = (earlier.iter())
+        .find(|step| step.moves_kubelets() && matches!(step.reason, Reason::FinishNodes { .. }))?;
+    let who = what_step_upgrades(step, &PoolsOfNodes::new(&report.nodes));
+    Some(format!(
+        "not done: the plan first upgrades {who} to {}. If your runbook has that step, do not skip it",
+        step.to
+    ))
 }
 
 /// The sentence that says how to accept this risk with a waiver, for a broken control plane that only the upgrade can
@@ -234,16 +255,7 @@ pub(in crate::render) fn advice_for_failed_preflight(report: &Judgement) -> Vec<
         crate::lists::sort_distinct(&mut waivers);
         lines.extend(waivers);
     }
-    let skip = first_skipped_minor(report);
-    lines.extend(skip.map(|first| {
-        format!("Upgrade the control plane to {first} first; check that with --target {first}.")
-    }));
-    if causes.findings.iter().any(|finding| !finding.steps.is_empty()) {
-        lines.push(
-            "First do the steps of the plan that fix the findings. Add -o runbook for their commands."
-                .to_owned(),
-        );
-    }
+    lines.extend(advice_on_steps_to_do_first(report, &causes));
     if causes.findings.iter().any(|finding| finding.steps.is_empty()) {
         lines.push("Fix the findings that no step resolves. Add --details to see how.".to_owned());
     }
@@ -261,4 +273,25 @@ pub(in crate::render) fn advice_for_failed_preflight(report: &Judgement) -> Vec<
         lines.push("Remove the risks, or accept them with a waiver. Add --details to see how.".to_owned());
     }
     lines
+}
+
+/// The lines after STOP that say which steps of the plan must come before this upgrade, in the order of the plan.
+fn advice_on_steps_to_do_first(report: &Judgement, causes: &PreflightFailureCauses<'_>) -> Vec<String> {
+    let upgrade = report
+        .steps_before_first_upgrade()
+        .map(|(_, upgrade)| upgrade.number);
+    let fixing_steps = || (causes.findings.iter()).filter_map(|finding| finding.steps.first().copied());
+    let is_before_upgrade = |step: usize| upgrade.is_none_or(|upgrade| step < upgrade);
+    let has_earlier_steps = causes.step_first.is_some() || fixing_steps().any(is_before_upgrade);
+    let earlier_steps = has_earlier_steps.then(|| {
+        "First do the steps that the plan has before the control plane. Add -o runbook for their commands.".to_owned()
+    });
+    let upgrade_itself = match first_skipped_minor(report) {
+        Some(minor) if has_earlier_steps => Some(format!("Then upgrade the control plane to {minor}; check that with --target {minor}.")),
+        Some(minor) => Some(format!("Upgrade the control plane to {minor} first; check that with --target {minor}.")),
+        None => (!fixing_steps().all(is_before_upgrade)).then(|| {
+            "Only the upgrade itself fixes a finding. To go on, accept that finding with a waiver, and add --accept FILE.".to_owned()
+        }),
+    };
+    earlier_steps.into_iter().chain(upgrade_itself).collect()
 }

@@ -155,6 +155,85 @@ fn stop_names_its_cause_and_ends_with_what_to_do() {
 }
 
 #[test]
+fn stop_gives_its_advice_in_the_order_of_the_plan() {
+    let advice = |objects: &[Object], target: &str| {
+        let ran = ask(objects, &format!("-t {target} --preflight"));
+        Page(
+            ran.stdout
+                .split_once("Do not start the upgrade.")
+                .unwrap()
+                .1
+                .to_owned(),
+        )
+    };
+    advice(&cluster(0, "v1.32.1"), "1.37")
+        .has_in_order(&["First do the steps", "Then upgrade the control plane to 1.36"]);
+    advice(&cluster(0, RUNS), "1.37").lacks("First do the steps");
+    let mut ahead = cluster(0, RUNS);
+    ahead.retain(|it| it.name() != "kube-scheduler-cp-1");
+    ahead.push(control_plane_pod("kube-scheduler", "cp-1", "v1.36.1"));
+    advice(&ahead, "1.36")
+        .has("Only the upgrade itself fixes a finding")
+        .lacks("First do the steps");
+    let waivers = waiver("version-skew/kube-scheduler-newer");
+    begins(
+        &ask(&ahead, &format!("{ASK} --accept {}", waivers.path().display())),
+        0,
+        "GO for 1.36",
+    );
+}
+
+/// Runs a check of the stock cluster that kubeadm 1.35 builds, with every kubelet at this version.
+fn ask_kubeadm(kubelet: &str, words: &str) -> Ran {
+    let stock = include_str!("../../stock/kubeadm-3-hosts-135.json");
+    let dump = file(&stock.replace(
+        r#""kubeletVersion":"v1.35.6""#,
+        &format!(r#""kubeletVersion":"{kubelet}""#),
+    ));
+    let path = dump.path().to_str().unwrap();
+    skew(["-f", path].into_iter().chain(words.split(' ')))
+}
+
+#[test]
+fn a_step_that_the_upgrade_needs_stops_it_although_the_verdict_is_ready() {
+    // kubeadm takes kube-proxy along, which would then be two minor versions from the kubelets.
+    let policy = file("name: close\nlimits: [{component: kube-proxy, reference: kubelet, older: 1}]\n");
+    let strict = format!("--policy-file {}", policy.path().display());
+    begins(
+        &ask_kubeadm("v1.34.1", &format!("-t 1.36 {strict}")),
+        0,
+        "READY for 1.36: follow the plan",
+    );
+    for flags in [strict.clone(), format!("{strict} --finish-nodes=false")] {
+        let ran = ask_kubeadm("v1.34.1", &format!("{ASK} {flags}"));
+        begins(&ran, 2, "STOP for 1.36: upgrade pools control-plane");
+        Page(ran.stdout).has("First do the steps");
+        begins(
+            &ask_kubeadm("v1.35.6", &format!("{ASK} {flags}")),
+            0,
+            "GO for 1.36",
+        );
+    }
+    for (format, _) in FORMATS {
+        let ran = ask_kubeadm("v1.34.1", &format!("{ASK} {strict} {format}"));
+        ran.ends(2);
+        Page(ran.stdout).has("STOP for 1.36").lacks("GO for");
+    }
+    let json = ask_kubeadm("v1.34.1", &format!("{ASK} {strict} -ojson")).stdout;
+    let json: Value = serde_json::from_str(&json).unwrap();
+    assert_eq!(json["gateCauses"], json!(["version-skew/kube-proxy-kubelet"]));
+}
+
+#[test]
+fn go_names_a_step_that_the_plan_does_first_and_the_policy_lets_wait() {
+    let ran = ask_kubeadm("v1.34.1", ASK);
+    begins(&ran, 0, "GO for 1.36");
+    Page(ran.stdout).has("not done: the plan first upgrades pools control-plane");
+    Page(ask_kubeadm("v1.34.1", &format!("{ASK} --finish-nodes=false")).stdout).lacks("not done");
+    Page(ask_kubeadm("v1.35.6", ASK).stdout).lacks("not done");
+}
+
+#[test]
 fn a_waiver_lets_a_broken_control_plane_pass_and_an_exclusion_does_not() {
     let (objects, waivers) = (cluster(1, RUNS), waiver("control-plane/not-ready"));
     let accept = format!("--accept {}", waivers.path().display());
@@ -260,6 +339,13 @@ fn each_of_many_clusters_fails_as_it_would_alone() {
     Page(ask(&cluster(0, RUNS), &format!("{many} --preflight -q")).stdout)
         .has(": GO for 1.36")
         .has(": STOP for 1.36");
+    // Both clusters are past this target.
+    let healthy = file(&format!("{}\n", list(&cluster(0, RUNS))));
+    let passed = format!("-t 1.34 --each -f {}", healthy.path().display());
+    ask(&cluster(0, RUNS), &passed).ends(0);
+    let ran = ask(&cluster(0, RUNS), &format!("{passed} --preflight -q"));
+    ran.ends(2);
+    assert_eq!(ran.stdout.matches("STOP for 1.34").count(), 2, "{}", ran.stdout);
 }
 
 #[test]

@@ -245,7 +245,7 @@ impl Page {
 
     /// Asserts that these texts occur in this order.
     #[track_caller]
-    pub(super) fn has_in_order(&self, texts: &[&str]) -> &Self {
+    pub(crate) fn has_in_order(&self, texts: &[&str]) -> &Self {
         let joined = self.joined();
         texts
             .iter()

@@ -221,7 +221,22 @@ fn one_worker(kubelet: &str) -> Dump {
     Dump::of("v1.34.2", [node("a", kubelet, "Linux", &[])])
 }
 
-/// A cluster and the flags with which only this variant of `GateCause` fails the gate, its key, and words that name it.
+/// A stock cluster of kubeadm with kubelets one minor version behind, and a policy that allows kube-proxy no more.
+fn kubeadm_with_policy_for_pairs() -> Dump {
+    let stock = include_str!("../../../stock/kubeadm-3-hosts-135.json");
+    let dump = Dump(tempfile::tempdir().unwrap());
+    dump.write(
+        "dump.json",
+        &stock.replace(r#""kubeletVersion":"v1.35.6""#, r#""kubeletVersion":"v1.34.1""#),
+    );
+    dump.write(
+        "policy.yaml",
+        "name: close\nlimits: [{component: kube-proxy, reference: kubelet, older: 1}]\n",
+    );
+    dump
+}
+
+/// A cluster and the flags with which only this variant of `GateFailureCause` fails the gate, its key, and words that name it.
 fn example(variant: &str) -> (Dump, &'static str, &'static str, &'static str) {
     let sound = objects::node("a", "v1.34.2");
     let of = |node: objects::Object| Dump::of("v1.34.2", [node.json]);
@@ -247,6 +262,12 @@ fn example(variant: &str) -> (Dump, &'static str, &'static str, &'static str) {
             "node-runtime/cri-o-minor",
             "CRI-O 1.32",
         ),
+        "StepFirst" => (
+            kubeadm_with_policy_for_pairs(),
+            "-t 1.36 --preflight --policy-file POLICY",
+            "version-skew/kube-proxy-kubelet",
+            "needed before 1.36",
+        ),
         "Left" => (
             one_worker("v1.33.2"),
             "-t 1.34 --finish-nodes --verify",
@@ -266,7 +287,7 @@ fn example(variant: &str) -> (Dump, &'static str, &'static str, &'static str) {
             "is leaving",
         ),
         "Drains" => (of(sound), DRAINS, "not-assessed", "save --check-drains"),
-        _ => panic!("add an example of GateCause::{variant}"),
+        _ => panic!("add an example of GateFailureCause::{variant}"),
     }
 }
 
@@ -275,7 +296,7 @@ fn every_kind_of_cause_is_named_in_every_format() {
     let source = include_str!("../../../../src/report/gate_causes.rs");
     let lines = source
         .lines()
-        .skip_while(|line| !line.contains("enum GateCause"))
+        .skip_while(|line| !line.contains("enum GateFailureCause"))
         .skip(1);
     let lines = lines.take_while(|line| *line != "}").map(str::trim);
     let variants: Vec<&str> = lines
@@ -286,7 +307,8 @@ fn every_kind_of_cause_is_named_in_every_format() {
     let mut silent = Vec::new();
     for variant in variants {
         let (dump, flags, key, words) = example(variant);
-        assert_eq!(dump.report(flags)["gateCauses"], json!([key]), "{variant}");
+        let flags = flags.replace("POLICY", &dump.path("policy.yaml"));
+        assert_eq!(dump.report(&flags)["gateCauses"], json!([key]), "{variant}");
         let one = ONE.map(|format| (format, ""));
         for (format, each) in one.into_iter().chain(MANY.map(|format| (format, "--each"))) {
             let ran = dump.run(&format!("{flags} {format} {each}"));

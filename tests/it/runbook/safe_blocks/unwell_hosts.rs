@@ -102,9 +102,11 @@ fn follow(faults: &[Option<Fault>], suffix: &str, flags: &str) {
         vec![format!("--accept={}", waivers.path().display())],
     ]
     .concat();
-    if page.contains("The preflight check stops for this risk") {
-        assert!(!holds(hosts, gate), "{page}");
-    }
+    assert!(!holds(hosts, gate), "{page}");
+    assert!(
+        page.contains("The preflight check stops for this risk") || page.contains("Fix the missing data"),
+        "{page}"
+    );
     assert_eq!(
         holds(hosts, &waived),
         !page.contains("Fix the missing data"),
