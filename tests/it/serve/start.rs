@@ -29,6 +29,7 @@ fn nobody_is_answered_from_elsewhere_without_showing_who_he_is() {
     assert!(refused(&["--client-ca-file", "/x"]).contains("--tls-cert-file FILE"));
     assert!(refused(&["--tls-cert-file", "/x"]).contains("--tls-key-file"));
     assert!(refused(&["--token-file", "/nonexistent/x"]).contains("/nonexistent/x cannot be read"));
+    assert!(refused(&["--token-file", "/dev/zero"]).contains("/dev/zero is larger than 4 MiB"));
     assert!(refused(&["--listen", "localhost"]).contains("--listen"));
 }
 
