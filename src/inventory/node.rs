@@ -6,6 +6,7 @@ use std::fmt;
 use compact_str::CompactString;
 
 use super::component::{Component, DaemonSetOutsideKubeSystem, Instance};
+use super::labels::COMPUTE_TYPE;
 use super::machine::Machine;
 use super::observed::Owner;
 use super::pool::PoolSource;
@@ -73,6 +74,14 @@ impl Node {
 
     pub(crate) const fn is_being_removed_or_stopped(&self) -> bool {
         matches!(self.standing, NodeStanding::Removed | NodeStanding::Stopped)
+    }
+
+    /// Whether the node is expected to have a kube-proxy pod if other nodes have one. Nodes of Fargate and of EKS Auto Mode
+    /// never run kube-proxy as a pod, and Windows nodes often run it as a service.
+    pub(crate) fn may_have_kube_proxy_pod(&self) -> bool {
+        !self.fargate
+            && self.label(COMPUTE_TYPE) != Some("auto")
+            && self.os.as_deref().is_none_or(|os| os == "linux")
     }
 
     /// Whether the node should be Ready: it is not virtual, not excluded, not being removed and not stopped on purpose.

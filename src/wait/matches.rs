@@ -3,6 +3,7 @@
 use super::condition::{Condition, ConditionSubject, matches_name_pattern, selects_node};
 use crate::inventory::component::{Component, DaemonSetOutsideKubeSystem};
 use crate::inventory::extras::Controller;
+use crate::inventory::labels::CILIUM_REPLACES_PROXY;
 use crate::inventory::release::ReleaseOrder;
 use crate::inventory::runs::{ClusterHealth, DownReason};
 use crate::inventory::selector::NodeSelector;
@@ -187,6 +188,22 @@ impl ConditionMatcher<'_> {
                 && (self.condition.is_about_nodes()
                     || node.proxies.iter().any(|it| self.is_kube_proxy_awaited(it)))
         })
+    }
+
+    /// Whether the condition is about kube-proxy on a Ready node that should have one, and shows none.
+    pub(super) fn awaits_kube_proxy_on_node_without_one(&self) -> bool {
+        let awaits_kube_proxy = matches!(
+            self.condition.subject,
+            ConditionSubject::DaemonSet(_) | ConditionSubject::Component(Component::KubeProxy)
+        );
+        awaits_kube_proxy
+            && self.selected_nodes().any(|node| {
+                node.proxies.is_empty()
+                    && node.is_expected_to_run()
+                    && !node.is_not_ready()
+                    && node.may_have_kube_proxy_pod()
+                    && node.label(CILIUM_REPLACES_PROXY).is_none()
+            })
     }
 
     pub(super) fn is_condition_about_one_ready_node(&self) -> bool {

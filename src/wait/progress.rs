@@ -248,7 +248,7 @@ fn could_gap_hide_awaited_object(gap: &Gap, condition: &Condition, current_clust
 
 /// Whether a failed read of DaemonSets outside kube-system, or of their pods, could hide a pod that the condition waits
 /// for, so that the wait must go on. A read that a report can do without holds the wait only if the condition has matched
-/// nothing else (`objects_found` is empty), or if such a DaemonSet has been seen.
+/// nothing else (`objects_found` is empty), if such a DaemonSet has been seen, or if a node lacks the awaited kube-proxy.
 fn could_gap_hide_awaited_daemon_set(
     missing_data: &Gap,
     failed_read: &ReadGap,
@@ -285,7 +285,10 @@ fn could_gap_hide_awaited_daemon_set(
                 !condition.node_selectors.is_empty()
                     && has_daemon_set_outside_kube_system(now, |it| it.name == own.name)
             }
-            None => has_daemon_set_outside_kube_system(start, |_| true),
+            None => {
+                has_daemon_set_outside_kube_system(start, |_| true)
+                    || !is_harmless && matcher.awaits_kube_proxy_on_node_without_one()
+            }
         }
 }
 

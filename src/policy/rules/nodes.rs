@@ -7,7 +7,6 @@ use super::distance;
 use super::rule::{AllowedSkew, Rule, RuleContext, RuleTopic, at_most_one_finding};
 use crate::inventory::Node;
 use crate::inventory::component::Component;
-use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::read_gap::Resource;
 use crate::policy::evidence::{Evidence, Nodes, Runtime};
 use crate::policy::runtimes::{ENDS, runtime_support_ends_up_to};
@@ -105,7 +104,7 @@ fn evidence_of_nodes_without_kube_proxy(context: &RuleContext<'_>) -> Option<Evi
             .inventory
             .nodes
             .iter()
-            .filter(|node| node.is_judged() && may_have_kube_proxy_pod(node))
+            .filter(|node| node.is_judged() && node.may_have_kube_proxy_pod())
     };
     // For each pool with such nodes: their names, and the number of all its nodes. The path runs this at every hop.
     let mut pools: BTreeMap<Option<&str>, (Vec<&str>, usize)> = BTreeMap::new();
@@ -127,14 +126,6 @@ fn evidence_of_nodes_without_kube_proxy(context: &RuleContext<'_>) -> Option<Evi
             of,
         })
     })
-}
-
-/// Whether a node is expected to have a kube-proxy pod if its pool has them. Nodes of Fargate and of EKS Auto Mode never
-/// run kube-proxy as a pod, and Windows nodes often run it as a service.
-fn may_have_kube_proxy_pod(node: &Node) -> bool {
-    !node.fargate
-        && node.label(COMPUTE_TYPE) != Some("auto")
-        && node.os.as_deref().is_none_or(|os| os == "linux")
 }
 
 /// The nodes with a failed kube-proxy pod: the pod exists but does not run.

@@ -184,7 +184,7 @@ fn a_refused_list_is_an_optional_gap_and_a_failed_one_is_required() {
     for condition in ["cloud-controller-manager=1.31", "daemonset/add-on=1.31"] {
         refused.wait_needs(condition, "daemonsets.apps");
     }
-    assert_eq!(refused.wait("kube-proxy=1.35 control-plane=1.35").0, Some(0));
+    assert_eq!(refused.wait("control-plane=1.35").0, Some(0));
 
     let failed = serve(&objects, (DAEMON_SETS, 500));
     let report = failed.report();
@@ -192,6 +192,38 @@ fn a_refused_list_is_an_optional_gap_and_a_failed_one_is_required() {
     assert_eq!(report.gaps(), [("versions", true, vec!["daemonsets"])]);
     assert_eq!(failed.wait("kube-proxy=1.35").0, Some(2));
     assert_eq!(failed.wait("nodes=1.35").0, Some(0));
+}
+
+#[test]
+fn without_the_list_a_wait_does_not_pass_for_a_node_whose_kube_proxy_it_cannot_see() {
+    let refused = serve(&[cluster(), add_on(PROXY, 34, &json!({}))], (DAEMON_SETS, 403));
+    for condition in ["kube-proxy=1.35", "daemonset/kube-proxy=1.35"] {
+        refused.wait_needs(condition, "daemonsets.apps");
+    }
+    for other_nodes in ["kube-proxy,node/cp-1=1.35", "kube-proxy=1.35 --exclude node/w-1"] {
+        assert_eq!(refused.wait(other_nodes).0, Some(0), "{other_nodes}");
+    }
+    let worker = || node("w-1", "v1.35.1");
+    for (quiet, fault) in [
+        (vec![worker(), kube_proxy("w-1", "v1.35.1")], (DAEMON_SETS, 403)),
+        (
+            vec![
+                worker()
+                    .with("/status/nodeInfo/operatingSystem", "windows".into())
+                    .label("kubernetes.io/os", "windows"),
+            ],
+            (DAEMON_SETS, 403),
+        ),
+        (
+            vec![worker().label("io.cilium.migration/kube-proxy-replacement", "true")],
+            (DAEMON_SETS, 403),
+        ),
+        (vec![worker()], NO_FAULT),
+    ] {
+        let (code, told) =
+            serve(&[control_plane_node("cp-1", "v1.35.1"), quiet], fault).wait("kube-proxy=1.35");
+        assert_eq!(code, Some(0), "{told}");
+    }
 }
 
 #[test]
