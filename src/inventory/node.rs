@@ -6,7 +6,7 @@ use std::fmt;
 use compact_str::CompactString;
 
 use super::component::{Component, DaemonSetOutsideKubeSystem, Instance};
-use super::labels::COMPUTE_TYPE;
+use super::labels::{CILIUM_REPLACES_PROXY, COMPUTE_TYPE};
 use super::machine::Machine;
 use super::observed::Owner;
 use super::pool::PoolSource;
@@ -82,6 +82,15 @@ impl Node {
         !self.fargate
             && self.label(COMPUTE_TYPE) != Some("auto")
             && self.os.as_deref().is_none_or(|os| os == "linux")
+    }
+
+    /// Whether a kube-proxy pod should run on the node now, if the cluster uses such pods. None is expected on a node
+    /// that is not Ready, is not expected to run, or has the label of a migration to Cilium.
+    pub(crate) fn should_run_kube_proxy_pod(&self) -> bool {
+        self.may_have_kube_proxy_pod()
+            && self.ready == Some(true)
+            && self.is_expected_to_run()
+            && self.label(CILIUM_REPLACES_PROXY).is_none()
     }
 
     /// Whether the node should be Ready: it is not virtual, not excluded, not being removed and not stopped on purpose.

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Node;
-use crate::inventory::labels::CILIUM_REPLACES_PROXY;
 use crate::inventory::runs::DownReason;
 
 pub(super) static CHECK: RiskCheck = RiskCheck {
@@ -32,10 +31,7 @@ fn find_kube_proxy_problems(context: &RiskContext<'_>, found: &mut RiskCollector
         .iter()
         .filter_map(|name| context.inventory.node(name))
     {
-        if node.ready == Some(true)
-            && node.is_expected_to_run()
-            && node.label(CILIUM_REPLACES_PROXY).is_none()
-        {
+        if node.should_run_kube_proxy_pod() {
             found.add_risk(Evidence::NoKubeProxy, SOURCE, Some(node), None);
         }
     }

@@ -3,7 +3,6 @@
 use super::condition::{Condition, ConditionSubject, matches_name_pattern, selects_node};
 use crate::inventory::component::{Component, DaemonSetOutsideKubeSystem};
 use crate::inventory::extras::Controller;
-use crate::inventory::labels::CILIUM_REPLACES_PROXY;
 use crate::inventory::release::ReleaseOrder;
 use crate::inventory::runs::{ClusterHealth, DownReason};
 use crate::inventory::selector::NodeSelector;
@@ -197,13 +196,9 @@ impl ConditionMatcher<'_> {
             ConditionSubject::DaemonSet(_) | ConditionSubject::Component(Component::KubeProxy)
         );
         awaits_kube_proxy
-            && self.selected_nodes().any(|node| {
-                node.proxies.is_empty()
-                    && node.is_expected_to_run()
-                    && !node.is_not_ready()
-                    && node.may_have_kube_proxy_pod()
-                    && node.label(CILIUM_REPLACES_PROXY).is_none()
-            })
+            && self
+                .selected_nodes()
+                .any(|node| node.proxies.is_empty() && node.should_run_kube_proxy_pod())
     }
 
     pub(super) fn is_condition_about_one_ready_node(&self) -> bool {

@@ -218,6 +218,15 @@ fn without_the_list_a_wait_does_not_pass_for_a_node_whose_kube_proxy_it_cannot_s
             vec![worker().label("io.cilium.migration/kube-proxy-replacement", "true")],
             (DAEMON_SETS, 403),
         ),
+        (vec![worker().switched_off()], (DAEMON_SETS, 403)),
+        (
+            vec![worker().with("/status/conditions", json!([]))],
+            (DAEMON_SETS, 403),
+        ),
+        (
+            vec![worker().tainted("ToBeDeletedByClusterAutoscaler")],
+            (DAEMON_SETS, 403),
+        ),
         (vec![worker()], NO_FAULT),
     ] {
         let (code, told) =
@@ -248,6 +257,9 @@ fn under_a_managed_control_plane_neither_is_a_gap() {
         );
     }
     serve(&eks, (DAEMON_SETS, 403)).wait_needs("daemonset/add-on=1.35", "daemonsets.apps");
+    let without_kube_proxy = vec![node("w-2", "v1.35.1-eks-1234567").eks_pool("web")];
+    let (code, told) = serve(&[eks.concat(), without_kube_proxy], (DAEMON_SETS, 403)).wait("kube-proxy=1.35");
+    assert_eq!(code, Some(0), "{told}");
 }
 
 #[test]
