@@ -27,7 +27,8 @@ jobs:
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: ~/.cache/kubectl-skew
-          key: control-plane-${{ runner.arch }}-${{ hashFiles('tests/control-plane/**') }}
+          key: built-${{ runner.arch }}-${{ hashFiles('tests/control-plane/**', 'Cargo.*', '.ci/run') }}
+          restore-keys: built-${{ runner.arch }}-
       - run: .github/install-rust --component clippy,rustfmt
       # A second apiserver on one host needs a host name of its own, which only root may give.
       - run: sudo --preserve-env=PATH,HOME,CARGO_HOME,RUSTUP_HOME,RUSTUP_TOOLCHAIN .ci/run
