@@ -9,7 +9,7 @@ components:
         type: boolean
     allow-reached:
       description: >-
-        If the control plane already runs the target, report that as done and check
+        If the control plane already runs the target, do not fail for that, and check
         today's state
       in: query
       name: allow-reached
@@ -76,7 +76,7 @@ components:
       schema:
         type: boolean
     finish-nodes:
-      description: "Plan until every node and kube-proxy runs the target [default: on k0s, ACK, Cluster API and Kubespray, and without --verify on kubeadm and Talos]"
+      description: "Plan until every node and kube-proxy runs the target [default: on kubeadm, Kubespray, Talos, k0s, ACK and Cluster API]"
       in: query
       name: finish-nodes
       schema:
@@ -237,7 +237,9 @@ components:
       schema:
         type: string
     server-version:
-      description: "The version of kube-apiserver, instead of reading it. During an emulation, prefer the output of kubectl version -o json: the emulated version here gives the right verdict, but not the right steps"
+      description: >-
+        The version of kube-apiserver, instead of reading it; this hides an emulation,
+        which kubectl version -o json shows
       in: query
       name: server-version
       schema:

@@ -52,6 +52,8 @@ pub mod cli;
 #[doc(hidden)]
 pub mod collect;
 #[doc(hidden)]
+pub mod hints;
+#[doc(hidden)]
 pub mod inventory;
 mod judge;
 mod lists;

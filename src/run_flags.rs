@@ -62,7 +62,8 @@ pub(crate) enum PrintedCommand {
     /// `kubectl skew wait`.
     Wait,
     /// The `kubectl skew` check that a runbook runs before it upgrades. It gets neither `--fail-on`, which could let it
-    /// pass anything, nor `--server-version`, which goes stale.
+    /// pass anything, nor `--server-version`, which goes stale. The flags of its plan are chosen apart, because a rollout
+    /// list goes stale too.
     Preflight,
     /// The last check of a runbook, and the command that prints the runbook again. Both repeat all flags of the run.
     RepeatedRun,

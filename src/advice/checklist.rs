@@ -255,8 +255,7 @@ fn compatibility_checks(
         cluster.direction == Direction::Up,
         !control_plane_targets.is_empty(),
     );
-    let has_servers = cluster.non_virtual_nodes().any(|node| cluster.is_server(node));
-    let is_managed = cluster.platform.is_managed || cluster.platform.may_be_managed && !has_servers;
+    let is_managed = cluster.is_control_plane_managed();
     let mut drafts = Vec::new();
     if is_up && let Some(links) = release_note_links(cluster, all_target_minors) {
         let mut notes = empty_checklist_item(cluster);

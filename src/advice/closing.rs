@@ -7,18 +7,24 @@ use super::draft::TaskDraft;
 use super::model::{Subject, Task};
 use super::script::RunbookWriter;
 use super::wait::WaitCommands;
+use crate::hints::TypedChoices;
 use crate::inventory::KubeProxy;
 use crate::plan::rest::TargetProgress;
 use crate::plan::steps::{Plan, StepKind};
 use crate::platforms::{self, TaskTemplate, general};
 use crate::policy::goal::is_kube_proxy_an_add_on;
-use crate::run_flags::PrintedCommand;
+use crate::run_flags::{PrintedCommand, RunFlags};
 
 /// What the user asked for, as far as the advice needs it besides the plan.
 pub(crate) struct RunbookRequest<'a> {
     pub(crate) rest: &'a TargetProgress,
     /// How many steps of the plan change a minor version. The steps after them change only the patch.
     pub(crate) planned: usize,
+    /// Whether all nodes follow each control plane upgrade.
+    pub(crate) is_lockstep: bool,
+    /// The flags with which the preflight check selects this plan.
+    pub(crate) flags_of_plan: RunFlags,
+    pub(crate) choices: &'a TypedChoices,
     /// Whether the preflight check would stop because required data was not read.
     pub(crate) lacks_data: bool,
     /// The nodes that lack a kube-proxy, and so fail the closing check.

@@ -69,6 +69,8 @@ pub(super) struct SimulatedCluster<'a> {
     pub(super) rest_of_pools: usize,
     /// How many other nodes the tasks of this step may replace, because they act on all nodes with a role label, as on kOps.
     pub(super) rest_of_roles: usize,
+    /// The nodes that the current step tells the operator to replace.
+    pub(super) replaced_in_step: BTreeSet<usize>,
     /// The tools that upgrade the cluster's nodes, in the order of the first node of each.
     pub(super) upgraders: Vec<&'static NodeUpgrader>,
     members: Vec<NodeProgress>,
@@ -162,6 +164,7 @@ impl<'a> SimulatedCluster<'a> {
             counted: HashSet::default(),
             rest_of_pools: 0,
             rest_of_roles: 0,
+            replaced_in_step: BTreeSet::new(),
             upgraders: Vec::new(),
             members: Vec::with_capacity(inventory.nodes.len()),
             by_name: inventory.nodes.iter().map(|it| &*it.name).zip(0..).collect(),
@@ -232,6 +235,12 @@ impl<'a> SimulatedCluster<'a> {
         self.platform.single_host_skips_drains
             && hosts.count() == 1
             && !self.inventory.may_lack_objects_of(Resource::Nodes)
+    }
+
+    /// Whether a provider runs the control plane and its etcd.
+    pub(super) fn is_control_plane_managed(&self) -> bool {
+        let has_servers = || self.non_virtual_nodes().any(|node| self.is_server(node));
+        self.platform.is_managed || self.platform.may_be_managed && !has_servers()
     }
 
     /// The platform whose releases the cluster runs, which an installer such as Cluster API is not.
@@ -646,6 +655,7 @@ impl<'a> SimulatedCluster<'a> {
         for &node in nodes {
             self.members[node].is_replaced = true;
         }
+        self.replaced_in_step.extend(nodes);
     }
 
     /// Records that a command drains these nodes, and returns those that no earlier one drains.

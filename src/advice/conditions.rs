@@ -18,6 +18,12 @@ pub(super) const PATCH_STEP: &str = "patch";
 pub(super) const KEEPS_MINOR: &str = "keeps-minor";
 /// The condition that a step so far begins with the preflight check.
 pub(super) const PREFLIGHT: &str = "preflight";
+/// The condition that all nodes follow each control plane upgrade.
+pub(super) const LOCKSTEP: &str = "lockstep";
+/// The condition that `--node-step one` was typed.
+pub(super) const NODE_STEP_ONE: &str = "node-step-one";
+/// The condition that the current task begins with a wait for the kube-apiservers.
+pub(super) const APISERVERS_FIRST: &str = "apiservers-first";
 
 pub(super) struct TemplateConditions(BTreeMap<&'static str, bool>);
 
@@ -36,9 +42,18 @@ impl TemplateConditions {
         let mut all = BTreeMap::from([
             (PATCH_STEP, false),
             (PREFLIGHT, false),
+            (LOCKSTEP, false),
+            (NODE_STEP_ONE, false),
+            (APISERVERS_FIRST, false),
             ("control-plane", of_control_plane.clone().next().is_some()),
             (KEEPS_MINOR, of_control_plane.all(|step| step.from == step.to)),
             ("several-hops", hops.count() > 1),
+            (
+                "talos-kubelets-follow",
+                plan.finish_nodes
+                    && !cluster.has_node_with_unsupported_os()
+                    && nodes().all(|node| !node.excluded),
+            ),
             ("excluded", nodes().any(|node| node.excluded)),
             (
                 "kube-proxy-everywhere",

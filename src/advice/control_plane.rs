@@ -8,7 +8,7 @@ use super::hosts::CommandHosts;
 use super::model::{Subject, Task};
 use super::script::RunbookWriter;
 use super::wait::WaitCommands;
-use super::{etcd, k0s, kubeadm, procedure, quorum, release};
+use super::{apiservers_first, etcd, k0s, kubeadm, procedure, quorum, release};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::selector;
@@ -233,6 +233,9 @@ fn upgrade_task_per_server(
         draft.wait_for(wait);
         draft.hosts = Some(CommandHosts::One(name));
         quorum::add_wait_for_other_control_plane_hosts(&mut draft, (cluster, script), node, servers);
+        if !own.has_apiserver {
+            apiservers_first::add_wait_for_apiservers(&mut draft, cluster, script);
+        }
         draft
     });
     drafts.collect()
@@ -398,6 +401,8 @@ pub(super) fn single_component_step_tasks(
     }
     if step.kind == StepKind::Emulation {
         cluster.control_plane = step.to;
+    } else {
+        apiservers_first::add_wait_for_apiservers(&mut draft, cluster, script);
     }
     vec![script.write_task_with_precautions(draft)]
 }

@@ -69,6 +69,7 @@ impl StepDeadlines<'_> {
             to: step.to,
             reason,
             needed_before,
+            replaced: 0,
             has_servers: nodes.iter().any(|&node| cluster.is_server(node)),
             patch: cluster
                 .range_below_target_patch(nodes.iter().flat_map(|&node| cluster.node_releases_today(node))),

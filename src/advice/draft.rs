@@ -47,6 +47,8 @@ pub(super) struct TaskDraft {
     /// The `kubectl skew wait` that checks that the other control plane nodes run, before the commands touch this task's
     /// node.
     pub(super) others_run: WaitCommands,
+    /// The `kubectl skew wait` that checks, before the task's first change, that the kube-apiservers run its minor.
+    pub(super) apiservers_first: WaitCommands,
     /// The template of a preparing checkbox, such as a switch of the package repository, between the task's previews and
     /// the task.
     pub(super) preparation: Option<&'static TaskTemplate>,
@@ -74,6 +76,7 @@ impl TaskDraft {
             uncordons: UncordonAfterDrain::Always,
             wait: WaitCommands::default(),
             others_run: WaitCommands::default(),
+            apiservers_first: WaitCommands::default(),
             preparation: None,
             previewed: None,
         }

@@ -6,7 +6,7 @@ use super::draft::TaskDraft;
 use super::model::{Subject, Task};
 use super::script::RunbookWriter;
 use super::wait::WaitCommands;
-use super::{procedure, release};
+use super::{apiservers_first, procedure, release};
 use crate::inventory::component::DaemonSetOutsideKubeSystem;
 use crate::inventory::image::ImageReference;
 use crate::inventory::{ProxyUpgradeUnit, Workload};
@@ -88,6 +88,7 @@ pub(super) fn kube_proxy_task_and_replaced_nodes(
         None => wait.add_conditions_for_kube_proxies((cluster, script), nodes, to),
     }
     draft.wait_for(wait);
+    apiservers_first::add_wait_for_apiservers(&mut draft, cluster, script);
     (script.write_task_with_precautions(draft), replaced)
 }
 

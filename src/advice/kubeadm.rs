@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
 use super::hosts::CommandHosts;
-use super::model::{Subject, Task};
+use super::model::{OldKubelets, Subject, Task};
 use super::script::RunbookWriter;
 use super::wait::WaitCommands;
 use super::{quorum, release};
@@ -187,11 +187,22 @@ fn note_refusal_of_old_kubelets(
     step: &Step,
 ) {
     let is_strict = step.to <= LAST_STRICT_MINOR;
+    let mut record = |oldest_accepted, nodes: &[usize]| {
+        script.of_step.refused_for = (!nodes.is_empty()).then(|| OldKubelets {
+            oldest_accepted,
+            nodes: nodes
+                .iter()
+                .map(|&node| cluster.node(node).name.clone())
+                .collect(),
+        });
+    };
     if is_strict && step.kind == StepKind::Hop && step.from < step.to {
-        if cluster
+        let old = cluster
             .non_virtual_nodes()
-            .any(|node| cluster.node_has_not_reached(node, step.from))
-        {
+            .filter(|&node| cluster.node_has_not_reached(node, step.from));
+        let old: Vec<usize> = old.collect();
+        record(step.from, &old);
+        if !old.is_empty() {
             draft.add_note(kubeadm::REFUSES_OLD_KUBELETS, [("from", step.from.to_string())]);
         }
         return;
@@ -204,8 +215,13 @@ fn note_refusal_of_old_kubelets(
     };
     // The checks before the steps name the excluded nodes that are too old by the policy, but not by the strict limit.
     let is_unnamed = |&node: &usize| is_strict || !cluster.node(node).excluded;
-    let old = cluster.non_virtual_nodes().filter(is_unnamed).filter(is_old);
-    let (servers, workers): (Vec<usize>, _) = old.partition(|&node| cluster.is_server(node));
+    let old: Vec<usize> = cluster
+        .non_virtual_nodes()
+        .filter(is_unnamed)
+        .filter(is_old)
+        .collect();
+    record(oldest, &old);
+    let (servers, workers): (Vec<usize>, _) = old.into_iter().partition(|&node| cluster.is_server(node));
     for (note, word, nodes) in [
         (kubeadm::REFUSES_WORKERS, "workers", workers),
         (kubeadm::REFUSES_SERVERS, "servers", servers),

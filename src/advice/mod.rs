@@ -10,10 +10,12 @@
 //!
 //! `checklist` has the lists before and after the steps, `checks` their sentences, `cordoned` and `cloud_manager` the
 //! checkboxes for cordoned hosts and for that add-on, `preflight` the check before a control plane upgrade, `closing` the
-//! last check, `quorum` the check of the other control-plane hosts, and `release` the patch that commands name. `stage` puts
+//! last check, `quorum` the check of the other control-plane hosts, `apiservers_first` the one that stops a block which is
+//! pasted too early, and `release` the patch that commands name. `stage` puts
 //! everything together.
 
 mod access;
+mod apiservers_first;
 mod batch;
 mod checklist;
 mod checks;
@@ -53,6 +55,6 @@ pub use crate::platforms::Tested;
 pub(crate) use access::ClusterAccess;
 pub(crate) use closing::RunbookRequest;
 pub(crate) use etcd::EtcdPatchBy;
-pub(crate) use model::PatchRange;
 pub use model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task, Variable};
+pub(crate) use model::{OldKubelets, PatchRange};
 pub(crate) use stage::build_runbook_advice;

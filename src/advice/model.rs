@@ -120,6 +120,7 @@ impl Advice {
 
 /// How to carry out one step, and what it really does.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub struct StepAdvice {
     pub(super) pools: Vec<PoolMove>,
     pub(super) replaced: Option<Replaced>,
@@ -141,12 +142,23 @@ pub struct StepAdvice {
     /// How many more nodes the step's commands may replace, because they act on all nodes with a role label, as on kOps.
     pub(crate) rest_of_roles: usize,
     pub(crate) etcd_patches: EtcdPatches,
+    /// Whether the step begins with the preflight check.
+    pub(crate) has_preflight_check: bool,
+    /// The kubelets for which kubeadm refuses this step.
+    pub(crate) refused_for: Option<OldKubelets>,
     pub(super) part_of: Option<usize>,
     /// The version that `--target` names, if it has a patch and this step installs that patch.
     pub(super) release: Option<String>,
     pub(super) patch: Option<PatchRange>,
     pub(super) tasks: Vec<Task>,
     pub(super) recovery: Vec<String>,
+}
+
+/// Nodes whose kubelets are older than kubeadm accepts in a step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct OldKubelets {
+    pub(crate) oldest_accepted: Minor,
+    pub(crate) nodes: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -234,6 +246,8 @@ pub struct PoolMove {
     pub(super) reason: Reason,
     pub(super) needed_before: Option<Minor>,
     pub(super) has_servers: bool,
+    /// How many of the nodes the operator replaces by new machines, because they cannot be upgraded in place.
+    pub(crate) replaced: usize,
     pub(super) patch: Option<PatchRange>,
 }
 

@@ -11,7 +11,7 @@ use super::model::{Subject, Task};
 use super::script::RunbookWriter;
 use super::selection;
 use super::wait::WaitCommands;
-use super::{cordoned, k0s, kubeadm, loops, procedure, quorum, release, talos};
+use super::{apiservers_first, cordoned, k0s, kubeadm, loops, procedure, quorum, release, talos};
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
@@ -331,6 +331,7 @@ fn node_task_and_nodes_taken_along(
         wait.add_conditions_for_nodes((cluster, script), &awaited, (before, to));
     }
     draft.wait_for(wait);
+    apiservers_first::add_wait_for_apiservers(&mut draft, cluster, script);
     draft.moves = Some(moves);
     (script.write_task_with_precautions(draft), others)
 }

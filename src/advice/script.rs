@@ -3,22 +3,24 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::ClusterAccess;
+use super::closing::RunbookRequest;
 use super::cluster::SimulatedCluster;
 use super::conditions::{self, TemplateConditions};
 use super::draft::{TaskDraft, UncordonAfterDrain};
 use super::hosts::CommandHosts;
-use super::model::{Part, Subject, Task, Variable};
+use super::model::{OldKubelets, Part, Subject, Task, Variable};
 use super::preflight::Preflight;
 use super::release::ReleaseChooser;
 use super::shell;
 use super::wait::WaitCommands;
 use super::words::{self, CommonPlaceholder};
+use crate::hints::Choice;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan};
 use crate::platforms::{OperatorInput, PlatformSpec, TaskPurpose, TaskTemplate, general};
 use crate::policy::goal::TargetVersion;
-use crate::run_flags::PrintedCommand;
+use crate::run_flags::{PrintedCommand, RunFlags};
 
 /// The most names in an instruction.
 const MOST_LISTED_NAMES: usize = 10;
@@ -29,6 +31,8 @@ const QUERIED_NODES: &str = "$(echo \"$nodes\")";
 
 const PREFLIGHT: &str = "{preflight}";
 const OTHERS_RUN: &str = "{others-run}";
+/// The line that stands for [`TaskDraft::apiservers_first`]. No template has it: the writer finds its place.
+const APISERVERS_FIRST: &str = "{apiservers-first}";
 
 /// What the writer of the runbook remembers only until the end of the current step.
 #[derive(Default)]
@@ -36,6 +40,9 @@ pub(super) struct StepState {
     said: BTreeSet<String>,
     /// The preflight check of the step, or why it has none. The step's first task that changes a version takes it.
     pub(super) preflight: Option<Preflight>,
+    /// Whether a task has taken a preflight check.
+    pub(super) has_preflight_check: bool,
+    pub(super) refused_for: Option<OldKubelets>,
     /// The checkboxes for the end of the step.
     pub(super) follow_ups: Vec<Task>,
 }
@@ -44,7 +51,9 @@ pub(super) struct StepState {
 pub(super) struct RunbookWriter {
     platform: &'static PlatformSpec,
     pub(super) access: ClusterAccess,
-    /// The values of placeholders that the kubeconfig or the nodes show, such as `{cluster}` and `{region}`.
+    /// The flags with which the preflight check selects this runbook's plan.
+    flags_of_plan: RunFlags,
+    /// The values of placeholders that the kubeconfig, the nodes or the flags show, such as `{cluster}` and `{region}`.
     shown: BTreeMap<&'static str, String>,
     releases: ReleaseChooser,
     pub(super) conditions: TemplateConditions,
@@ -67,16 +76,33 @@ pub(super) struct RunbookWriter {
 impl RunbookWriter {
     pub(super) fn new(
         cluster: &SimulatedCluster<'_>,
-        (plan, goal): (&Plan, &TargetVersion),
+        (plan, request): (&Plan, &RunbookRequest<'_>),
         access: &ClusterAccess,
     ) -> Self {
         let (inventory, is_rollback) = (cluster.inventory, cluster.direction == Direction::Down);
+        let (goal, choices) = (&request.rest.goal, request.choices);
+        let mut shown = access.cloud_cluster_identifiers(inventory);
+        let hints = [
+            ("lockstep", Choice::Lockstep(true)),
+            ("policy-of-kubeadm", Choice::PolicyOfKubeadm),
+        ];
+        shown.extend(hints.map(|(word, flag)| (word, choices.hint(flag).as_markdown())));
+        let mut conditions = TemplateConditions::of(cluster, plan);
+        conditions.set(
+            conditions::LOCKSTEP,
+            request.is_lockstep || choices.has(Choice::Lockstep(true)),
+        );
+        conditions.set(
+            conditions::NODE_STEP_ONE,
+            choices.has(Choice::NodeStep { is_one: true }),
+        );
         Self {
             platform: cluster.platform,
             access: access.clone(),
-            shown: access.cloud_cluster_identifiers(inventory),
+            flags_of_plan: request.flags_of_plan.clone(),
+            shown,
             releases: ReleaseChooser::new(inventory, goal),
-            conditions: TemplateConditions::of(cluster, plan),
+            conditions,
             is_rollback,
             is_single_host: cluster.restarts_without_drain(),
             variables: BTreeMap::new(),
@@ -227,11 +253,19 @@ impl RunbookWriter {
         {
             Some(Preflight::Check(minor)) => {
                 self.conditions.set(conditions::PREFLIGHT, true);
+                self.of_step.has_preflight_check = true;
                 draft.notes.push(general::PREFLIGHT_STOPS);
+                // The patch can decide whether the upgrade has a risk.
+                let typed = self.releases.target_if_patch_of(minor).cloned();
+                let target = typed.map_or_else(|| minor.to_string(), |goal| self.target_as_shell_word(&goal));
                 let flags = self.kubectl_skew_flags(PrintedCommand::Preflight);
+                let of_plan = self
+                    .flags_of_plan
+                    .shell_text_with_variables(PrintedCommand::RepeatedRun)
+                    .to_string();
                 let command = (
                     "preflight",
-                    format!("kubectl skew --target {minor} --preflight{flags}"),
+                    format!("kubectl skew --target {target} --preflight{of_plan}{flags}"),
                 );
                 if draft.template.text.contains(PREFLIGHT) {
                     draft.placeholders.push(command);
@@ -283,7 +317,17 @@ impl RunbookWriter {
             .into_iter()
             .chain(precaution_warning.lines())
             .chain(draft.warning.lines());
-        let lines = warnings.chain(own.clone().take(leading)).chain(notes);
+        // The wait for the kube-apiservers precedes whatever can change a version: an instruction, the commands, or, where
+        // the ending offers a tool in their place, both.
+        let is_guarded = !draft.apiservers_first.is_empty();
+        self.conditions.set(conditions::APISERVERS_FIRST, is_guarded);
+        let is_by_instruction = draft.template.installs_before_commands && leading > 0;
+        let guard = |is_here: bool| (is_guarded && is_here).then_some(APISERVERS_FIRST);
+        let lines = warnings.chain(guard(is_by_instruction || !draft.ending.is_empty()));
+        let lines = lines
+            .chain(own.clone().take(leading))
+            .chain(notes)
+            .chain(guard(!is_by_instruction));
         let lines = lines.chain(own.skip(leading)).chain(draft.ending.lines());
         let (recovery, lines): (Vec<&str>, Vec<&str>) = lines.partition(|line| line.starts_with("#?"));
         let uses_ssh = lines.iter().any(|line| line.starts_with("ssh "));
@@ -356,6 +400,11 @@ impl RunbookWriter {
         let check = (is_per_node && !draft.others_run.is_empty()).then_some(OTHERS_RUN);
         let mut lines: Vec<&str> = check.into_iter().chain(lines.iter().copied()).collect();
         lines.sort_by_key(|line| *line != PREFLIGHT);
+        // It runs once, before any loop.
+        let mut all = match lines.extract_if(.., |line| *line == APISERVERS_FIRST).count() {
+            0 => Vec::new(),
+            _ => self.commands_for_node(&["{wait} --timeout 0"], draft, ("", &draft.apiservers_first), 0),
+        };
         let typed = self
             .target_patch_installed_by(draft)
             .filter(|_| !self.is_rollback);
@@ -390,7 +439,8 @@ impl RunbookWriter {
                 all
             }
         };
-        self.join_as_guarded_shell_block(&commands)
+        all.extend(commands);
+        self.join_as_guarded_shell_block(&all)
     }
 
     /// A block that tries the drains of these hosts, and changes nothing.

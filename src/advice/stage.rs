@@ -6,6 +6,7 @@ use super::access::ClusterAccess;
 use super::closing::RunbookRequest;
 use super::cluster::SimulatedCluster;
 use super::deadline::StepDeadlines;
+use super::draft::TaskDraft;
 use super::model::{Advice, MovedNode, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::preflight::Preflight;
 use super::script::RunbookWriter;
@@ -16,10 +17,10 @@ use super::{
 use crate::inventory::component::Component;
 use crate::inventory::{BindingKind, Instance, Inventory, selector};
 use crate::lists::sort_distinct;
-use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
+use crate::plan::steps::{Direction, GoingBack, Plan, Reason, Step, StepKind};
 use crate::platforms::{
     self, FollowsControlPlane, KeptByUpgrade, NodeRollback, Offered, PlatformSpec, TaskPurpose, TaskScope,
-    Tested,
+    Tested, general,
 };
 use crate::policy::goal::RunningVersion;
 use crate::policy::skew_policy::Policy;
@@ -36,7 +37,7 @@ pub(crate) fn build_runbook_advice(
 ) -> Advice {
     let (rest, planned) = (request.rest, request.planned);
     let mut cluster = SimulatedCluster::new(inventory, plan.direction, Some(&rest.goal));
-    let mut script = RunbookWriter::new(&cluster, (plan, &rest.goal), access);
+    let mut script = RunbookWriter::new(&cluster, (plan, request), access);
     let way_back = platforms::control_plane_rollback_terms(inventory);
     let goes_back = plan.direction == Direction::Down
         && rest
@@ -84,6 +85,14 @@ pub(crate) fn build_runbook_advice(
             advice.lacks_terms = way_back.is_none();
             let unsupported = way_back.filter(|way| !platforms::supports_downgrade(way.name));
             advice.without_downgrade = unsupported.map(|way| way.name);
+            let has_way_back = way_back.is_some()
+                && !advice.is_final
+                && unsupported.is_none()
+                && !matches!(step.going_back, Some(GoingBack::NotPossible { .. }));
+            if place > 0 && !has_way_back && !cluster.is_control_plane_managed() {
+                let backup = TaskDraft::new(&general::NEW_BACKUP, Subject::ControlPlane, step.to);
+                advice.tasks.insert(0, script.write_task_with_precautions(backup));
+            }
             let may_follow = |&node: &usize| {
                 cluster.upgrader(node).follows == FollowsControlPlane::Maybe
                     && cluster.node_has_not_reached(node, step.to)
@@ -275,11 +284,21 @@ fn step_advice(
         }
     }
     let of_step = std::mem::take(&mut script.of_step);
+    (advice.has_preflight_check, advice.refused_for) = (of_step.has_preflight_check, of_step.refused_for);
     let tasks = advice.tasks.into_iter().flat_map(Task::into_previews_then_task);
     advice.tasks = tasks.chain(of_step.follow_ups).collect();
     let mut symptoms = BTreeSet::new();
     let recovery = advice.tasks.iter().flat_map(|task| &task.recovery);
     advice.recovery = recovery.filter(|line| symptoms.insert(*line)).cloned().collect();
+    let by_operator = std::mem::take(&mut cluster.replaced_in_step);
+    for pool in advice
+        .pools
+        .iter_mut()
+        .filter(|_| cluster.direction == Direction::Up)
+    {
+        let nodes = by_pool.get(&pool.pool.name).into_iter().flatten();
+        pool.replaced = nodes.filter(|node| by_operator.contains(node)).count();
+    }
     advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
     advice.rest_of_roles = std::mem::take(&mut cluster.rest_of_roles);
     advice.etcd_patches = std::mem::take(&mut cluster.etcd_patches);

@@ -139,8 +139,8 @@ pub(super) struct TargetFlags {
     /// How far a node upgrade may go: one minor version, or the policy's limit [default: one on k0s and Talos, else max]
     #[arg(long, global = true, value_name = "STEP", value_parser = values::node_step_parser())]
     pub(super) node_step: Option<values::NodeStep>,
-    /// Plan until every node and kube-proxy runs the target [default: on k0s, ACK, Cluster API and Kubespray, and
-    /// without --verify on kubeadm and Talos]
+    /// Plan until every node and kube-proxy runs the target [default: on kubeadm, Kubespray, Talos, k0s, ACK and
+    /// Cluster API]
     #[arg(long, global = true, optional_boolean_flag())]
     pub(super) finish_nodes: Option<bool>,
     /// Upgrade all nodes after each control plane upgrade; implies --finish-nodes [default: on kubeadm, Kubespray,
@@ -171,7 +171,7 @@ pub(super) struct ReadingFlags {
     /// The version of kubectl, instead of detecting it
     #[arg(long, global = true, value_name = "VERSION", value_parser = values::version_parser())]
     pub(super) kubectl_version: Option<String>,
-    /// The version of kube-apiserver, instead of reading it. During an emulation, prefer the output of kubectl version -o json: the emulated version here gives the right verdict, but not the right steps
+    /// The version of kube-apiserver, instead of reading it; this hides an emulation, which kubectl version -o json shows
     #[arg(long, global = true, value_name = "VERSION", value_parser = values::version_parser())]
     pub(super) server_version: Option<String>,
 }
@@ -247,10 +247,10 @@ pub(super) struct GateFlags {
     /// Let the gate pass although required data is missing; the verdict stays unknown
     #[arg(long, global = true, boolean_flag())]
     pub(super) allow_incomplete: bool,
-    /// If the control plane already runs the target, report that as done and check today's state
+    /// If the control plane already runs the target, do not fail for that, and check today's state
     #[arg(long, global = true, boolean_flag())]
     pub(super) allow_reached: bool,
-    /// Just before an upgrade: answer GO or STOP, and exit 2 also if the control plane is unhealthy; implies --allow-reached and --fail-on-skip
+    /// Just before an upgrade: GO if it is the plan's next step and no risk stops it, else STOP and exit 2; implies --allow-reached and --fail-on-skip
     #[arg(long, global = true, boolean_flag())]
     pub(super) preflight: bool,
     /// After an upgrade: exit 0 only if it is finished, and the nodes, control plane and kube-proxy run; implies --allow-reached and --fail-on-risk

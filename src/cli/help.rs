@@ -163,12 +163,12 @@ const SHORT: &str = "\
 Says whether the control plane can be upgraded, which pools go first, and what
 to run. Shows each kubelet and kube-proxy against every minor on the way.
 Examples:
-  kubectl skew                           # is anything out of policy today?
-  kubectl skew --target 1.37             # may the control plane go to 1.37?
-  kubectl skew --target 1.37 -o runbook  # the plan with its commands
-  kubectl skew --target 1.37 --verify    # afterwards: is it finished?
-  kubectl skew -f dump.json -t next      # the same check for a saved dump
-  kubectl skew demo                      # an example, without a cluster
+  kubectl skew                            # is anything out of policy today?
+  kubectl skew --target 1.37              # may the control plane go to 1.37?
+  kubectl skew --target 1.37 -o runbook   # the plan with its commands
+  kubectl skew --target 1.37 --preflight  # just before the upgrade: GO or STOP
+  kubectl skew --target 1.37 --verify     # afterwards: is it finished?
+  kubectl skew demo                       # an example, without a cluster
 
 Flags:
   -t, --target VERSION      1.37, 1.36.5, next or +2; without it, check today

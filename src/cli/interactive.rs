@@ -15,7 +15,6 @@ use super::fleet::members::fleet_clusters_from_flags;
 use super::message::Failure;
 use super::request::{self, OutputSettings};
 use super::sources;
-use super::usage::usage_error;
 use super::{output, show};
 use crate::collect::masking::SecretMasker;
 #[cfg(feature = "live")]
@@ -57,14 +56,7 @@ fn ensure_interactive_view_can_run(flags: &CommandLine, matches: &ArgMatches) ->
         };
         return Err(Failure::new(format!("{flag} cannot be used together with -i")).hint(hint));
     }
-    for (is_typed, flag) in [
-        (flags.gate.best_effort, "--best-effort"),
-        (flags.target.rollback, "--rollback"),
-    ] {
-        if is_typed {
-            return Err(usage_error(format!("{flag} cannot be used together with -i")));
-        }
-    }
+    request::reject_conflicts(&request::typed_choices(flags))?;
     let keys = std::io::stdin().is_terminal() || cfg!(unix) && std::fs::File::open("/dev/tty").is_ok();
     if keys && std::io::stdout().is_terminal() {
         return Ok(());

@@ -19,6 +19,7 @@ use crate::collect::cap::ObjectCountCap;
 use crate::collect::connect::{ConnectOptions, SharedRunState};
 use crate::collect::dump::Input;
 use crate::collect::small_file;
+use crate::hints::{Choice, TypedChoices};
 use crate::inventory::selector::{NodeSelector, Selector};
 use crate::inventory::version::Minor;
 use crate::judge::{Options, ReadScope, SnapshotOrigin, SnapshotRequest, today};
@@ -158,82 +159,54 @@ fn live_cluster_origin_from_flags(_flags: &CommandLine) -> SnapshotOrigin {
     SnapshotOrigin::Live
 }
 
-/// Rejects flags that have no meaning for a rollback.
-fn reject_rollback_conflicts(flags: &TargetFlags) -> Result<(), Failure> {
-    if !flags.rollback {
-        return Ok(());
-    }
-    if let Some(target) = &flags.target {
-        target
-            .check_rollback()
-            .map_err(|error| usage_error(error.to_string()))?;
-    }
-    let typed = [
-        ("--node-step", flags.node_step.is_some()),
-        ("--finish-nodes", flags.finish_nodes.is_some()),
-        ("--lockstep", flags.lockstep.is_some()),
-        ("--whole-pools", flags.whole_pools.is_some()),
-        ("--keep-rollback", flags.keep_rollback),
-        ("--rollout", !flags.rollout.is_empty()),
-        ("--rollout-file", flags.rollout_file.is_some()),
-    ];
-    match typed.into_iter().find(|(_, is_typed)| *is_typed) {
-        Some((flag, _)) => Err(usage_error(format!(
-            "{flag} is about an upgrade and cannot be used together with --rollback, which only downgrades what is newer \
-             than its target"
-        ))),
-        None => Ok(()),
-    }
-}
-
-/// Rejects flags that ask for the opposite of `--lockstep`.
-fn reject_lockstep_conflicts(flags: &TargetFlags) -> Result<(), Failure> {
-    let other = match (flags.lockstep, flags.keep_rollback, flags.finish_nodes) {
-        (Some(true), true, _) => "--keep-rollback, which upgrades nodes as late as possible",
-        (Some(true), _, Some(false)) => "--finish-nodes=false, which leaves nodes behind",
-        _ => return Ok(()),
-    };
-    Err(usage_error(format!(
-        "--lockstep upgrades all nodes after each control plane upgrade and cannot be used with {other}"
-    )))
-}
-
-/// Rejects `--verify` without a fixed version as the target, because `next` and `+N` mean another version after the
-/// upgrade. Also rejects it with `--best-effort` or `--assume`, which could pass without checking what runs.
-fn reject_verify_conflicts(flags: &CommandLine) -> Result<(), Failure> {
-    let why = match flags.target.target {
-        _ if !flags.gate.verify => return Ok(()),
-        None | Some(Target::Next | Target::Plus(_)) => {
-            "--verify needs the version that the cluster should run now, such as --target 1.37"
-        }
-        _ if flags.gate.best_effort => {
-            "--verify cannot be used with --best-effort, which passes without an answer"
-        }
-        _ if !flags.what_if.assume.is_empty() => "--verify checks what really runs; leave --assume out",
-        _ => return Ok(()),
-    };
-    Err(usage_error(why.to_owned()))
-}
-
-/// Rejects `--preflight` without a target, with `--verify` or `--rollback`, and with flags that would let it say GO
-/// despite a blocker or without a verdict.
-fn reject_preflight_conflicts(flags: &CommandLine) -> Result<(), Failure> {
+/// The typed flags that can conflict with another.
+pub(super) fn typed_choices(flags: &CommandLine) -> TypedChoices {
     let (gate, target) = (&flags.gate, &flags.target);
-    let other = match () {
-        () if !gate.preflight => return Ok(()),
-        () if gate.verify => "--verify, which is for the end of an upgrade; leave one of them out",
-        () if target.rollback => "--rollback; check a rollback without --preflight",
-        () if gate.fail_on == Some(FailOn::Never) => {
-            "--fail-on never, which passes a blocked target; accept a finding with --accept FILE instead"
+    let choices = [
+        flags.output.interactive.then_some(Choice::Interactive),
+        gate.preflight.then_some(Choice::Preflight),
+        gate.verify.then_some(Choice::Verify),
+        target.rollback.then_some(Choice::Rollback),
+        (gate.fail_on == Some(FailOn::Never)).then_some(Choice::FailOnNever),
+        gate.best_effort.then_some(Choice::BestEffort),
+        (!flags.what_if.assume.is_empty()).then_some(Choice::Assume),
+        target.node_step.map(|it| Choice::NodeStep {
+            is_one: it == NodeStep::One,
+        }),
+        target.finish_nodes.map(Choice::FinishNodes),
+        target.lockstep.map(Choice::Lockstep),
+        target.whole_pools.map(Choice::WholePools),
+        target.keep_rollback.then_some(Choice::KeepRollback),
+        (!target.rollout.is_empty()).then_some(Choice::Rollout),
+        target.rollout_file.as_ref().map(|_| Choice::RolloutFile),
+        target.policy_file.as_ref().map(|_| Choice::PolicyFile),
+    ];
+    TypedChoices(choices.into_iter().flatten().collect())
+}
+
+pub(super) fn reject_conflicts(typed: &TypedChoices) -> Result<(), Failure> {
+    typed.refusal().map_or(Ok(()), |why| Err(usage_error(why)))
+}
+
+/// Rejects a target that does not fit `--preflight`, `--rollback` or `--verify`. The last needs a fixed version, because
+/// `next` and `+N` mean another one after the upgrade.
+fn reject_unfit_target(flags: &CommandLine) -> Result<(), Failure> {
+    let why = match &flags.target.target {
+        None if flags.gate.preflight => {
+            "--preflight needs the version to upgrade to, such as --target 1.37".to_owned()
         }
-        () if gate.best_effort => "--best-effort, which passes without an answer; leave one of them out",
-        () if target.target.is_none() => {
-            let why = "--preflight needs the version to upgrade to, such as --target 1.37";
-            return Err(usage_error(why.to_owned()));
+        Some(target)
+            if flags.target.rollback
+                && let Err(error) = target.check_rollback() =>
+        {
+            error.to_string()
         }
-        () => return Ok(()),
+        None | Some(Target::Next | Target::Plus(_)) if flags.gate.verify => {
+            "--verify needs the version that the cluster should run now, such as --target 1.37".to_owned()
+        }
+        _ => return Ok(()),
     };
-    Err(usage_error(format!("--preflight cannot be used with {other}")))
+    Err(usage_error(why))
 }
 
 /// Warns if a flag that only affects the plan, such as `--lockstep`, is given without a target. The warning may suggest
@@ -261,10 +234,9 @@ pub(super) fn warn_of_plan_flags_without_target(flags: &TargetFlags, control_pla
 
 /// The options of the check and the plan, from the flags and the files that they name. Flags that conflict are rejected.
 pub(super) fn options_from_flags(flags: &CommandLine) -> Result<Options, Failure> {
-    reject_preflight_conflicts(flags)?;
-    reject_rollback_conflicts(&flags.target)?;
-    reject_lockstep_conflicts(&flags.target)?;
-    reject_verify_conflicts(flags)?;
+    let choices = typed_choices(flags);
+    reject_conflicts(&choices)?;
+    reject_unfit_target(flags)?;
     let rollout = read_rollout_node_and_pool_names(flags)?;
     let policy = match &flags.target.policy_file {
         Some(file) => PolicyChoice::File(read_policy_file(file)?),
@@ -272,6 +244,7 @@ pub(super) fn options_from_flags(flags: &CommandLine) -> Result<Options, Failure
     };
     Ok(Options {
         typed_flags: flags_to_repeat_in_printed_commands(flags, rollout.as_deref()),
+        choices,
         question: Question {
             target: flags.target.target.clone(),
             fail_on: flags.gate.fail_on,

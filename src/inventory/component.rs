@@ -125,6 +125,10 @@ pub enum InstanceSource {
     /// The user gave the version with `--server-version`.
     Given,
     Pod,
+    /// The version is that in the template of a DaemonSet whose pods could not be read.
+    Template,
+    /// The version is that of a k0s controller's `ControlNode`. Only a report tells it from [`Self::ServerNode`].
+    ControlNode,
     /// The version is that of the kubelet, on a node that runs kubelet and kube-apiserver from one binary: k3s, RKE2,
     /// `MicroK8s`, Canonical Kubernetes, k0s.
     ServerNode,
@@ -138,7 +142,8 @@ impl InstanceSource {
         match self {
             Self::Version => "version",
             Self::Given => "told",
-            Self::Pod => "pod",
+            Self::Pod | Self::Template => "pod",
+            Self::ControlNode => "controlNode",
             Self::ServerNode => "serverNode",
             Self::ClusterOperator => "clusterOperator",
             Self::Assumed => "assumed",

@@ -34,17 +34,28 @@ pub(crate) fn may_be_component_pod<'a>(
 /// kube-proxy or cloud-controller-manager, if the image's name shows one of them and its tag is a Kubernetes version.
 /// Outside the namespaces of the control plane, no other image counts as a component.
 fn proxy_or_cloud_manager_in_image(image: &ImageReference<'_>) -> Option<Component> {
+    proxy_or_cloud_manager_in_image_name(image).filter(|_| image.version().is_some())
+}
+
+fn proxy_or_cloud_manager_in_image_name(image: &ImageReference<'_>) -> Option<Component> {
     let ImageContent::One(own @ (Component::KubeProxy | Component::CloudControllerManager)) = image.runs()?
     else {
         return None;
     };
-    (image.version().is_some() && image.is_tagged_with_kubernetes_versions(own)).then_some(own)
+    image.is_tagged_with_kubernetes_versions(own).then_some(own)
 }
 
 /// kube-proxy or cloud-controller-manager, if this container has the image of one and its command runs nothing else. This
 /// test is for pods outside kube-system.
 pub(crate) fn proxy_or_cloud_manager_run_by(container: &ObservedContainer) -> Option<Component> {
     proxy_or_cloud_manager_in_image(&image_reference(container))
+        .filter(|it| !runs_other_program_than(&container.arguments, *it))
+}
+
+/// The same as [`proxy_or_cloud_manager_run_by`], but the image need not show a version. This test is for the template of a
+/// DaemonSet, whose older pods may show one.
+pub(crate) fn proxy_or_cloud_manager_named_by(container: &ObservedContainer) -> Option<Component> {
+    proxy_or_cloud_manager_in_image_name(&image_reference(container))
         .filter(|it| !runs_other_program_than(&container.arguments, *it))
 }
 

@@ -1,19 +1,20 @@
 //! The DaemonSets of kube-proxy and cloud-controller-managers outside kube-system, as far as a live run could not read
-//! them. If the pods of one are unread and its status shows that all are updated, its template is judged in their place.
+//! them, and whether that matters.
+//!
+//! If the pods of a cloud-controller-manager are unread and the status shows that all are updated, the template is judged in
+//! their place. That of a kube-proxy is not: it has no node, and a kube-proxy is judged with its node.
+
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
 use super::component::Component;
-use super::component_pod::proxy_or_cloud_manager_run_by;
+use super::component_pod::{proxy_or_cloud_manager_named_by, proxy_or_cloud_manager_run_by};
 use super::gap::{Gap, GapReason};
 use super::health::NotRunningStatus;
 use super::observed::{ContainerStatus, Meta, Observed, ObservedContainer, ObservedPod, Owner};
 use super::read_gap::{ReadGap, Resource};
 use super::{Inventory, ReadOptions};
-
-/// The start of the name of a [placeholder pod](placeholder_pods_of_unread_daemon_sets), which represents a DaemonSet whose
-/// pods could not be read. The name of a real pod has no slash.
-const STAND_IN_PREFIX: &str = "daemonset/";
 
 /// A DaemonSet whose template runs a component. `save` stores it unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -44,7 +45,7 @@ impl DaemonSet {
     pub(crate) fn runs(&self, component: Component) -> bool {
         self.containers
             .iter()
-            .any(|it| proxy_or_cloud_manager_run_by(it) == Some(component))
+            .any(|it| proxy_or_cloud_manager_named_by(it) == Some(component))
     }
 
     /// The component that the DaemonSet runs; `None` if it runs none or several.
@@ -58,7 +59,19 @@ impl DaemonSet {
         matches!(self.rollout, Rollout::Updated | Rollout::Ready)
     }
 
-    fn placeholder_pod_from_template(&self) -> ObservedPod {
+    /// Whether the DaemonSet may have a pod that shows a version. Only such a pod counts outside kube-system.
+    pub(crate) fn may_have_pod_with_version(&self) -> bool {
+        let has_version = self
+            .containers
+            .iter()
+            .any(|it| proxy_or_cloud_manager_run_by(it).is_some());
+        self.rollout == Rollout::Unfinished || self.are_all_pods_updated() && has_version
+    }
+
+    fn cloud_manager_from_template(&self) -> ObservedPod {
+        let containers = self.containers.iter();
+        let containers = containers
+            .filter(|it| proxy_or_cloud_manager_run_by(it) == Some(Component::CloudControllerManager));
         let status = |container: &ObservedContainer| ContainerStatus {
             name: container.name.clone(),
             not_running: (self.rollout != Rollout::Ready).then(|| NotRunningStatus::new("")),
@@ -66,59 +79,83 @@ impl DaemonSet {
         };
         ObservedPod {
             meta: Meta {
-                name: format!("{STAND_IN_PREFIX}{}", self.name),
+                name: format!("daemonset/{}", self.name),
                 namespace: Some(self.namespace.clone()),
                 owner: Some(Owner::new("DaemonSet", &self.name)),
                 ..Meta::default()
             },
-            containers: self.containers.clone(),
-            statuses: Some(self.containers.iter().map(status).collect()),
+            is_template: true,
+            containers: containers.clone().cloned().collect(),
+            statuses: Some(containers.map(status).collect()),
             ..ObservedPod::default()
         }
     }
 }
 
-/// Makes a placeholder pod, without a node, from the template of each fully updated DaemonSet whose pods could not be
-/// read. Its name is `daemonset/NAME`.
-pub(super) fn placeholder_pods_of_unread_daemon_sets(gaps: &[ReadGap]) -> Vec<ObservedPod> {
+/// The templates that stand in for the unread pods of cloud-controller-managers.
+pub(super) fn templates_of_unread_cloud_managers(gaps: &[ReadGap]) -> Vec<ObservedPod> {
     let unread = gaps.iter().filter_map(ReadGap::daemon_set_with_unread_pods);
     unread
-        .filter(|it| it.are_all_pods_updated())
-        .map(DaemonSet::placeholder_pod_from_template)
+        .filter(|it| it.are_all_pods_updated() && it.runs(Component::CloudControllerManager))
+        .map(DaemonSet::cloud_manager_from_template)
         .collect()
 }
 
-/// The `KIND/NAME` for a kubectl command: `pod/NAME`, or `daemonset/NAME` for a
-/// [placeholder](placeholder_pods_of_unread_daemon_sets) that represents a DaemonSet whose pods could not be read.
-pub(crate) fn kind_and_name_for_kubectl(pod_name: &str) -> String {
-    if pod_name.starts_with(STAND_IN_PREFIX) {
+/// The `KIND/NAME` for a kubectl command. A [template](ObservedPod::is_template) has that as its name.
+pub(crate) fn kind_and_name_for_kubectl(pod_name: &str, is_template: bool) -> String {
+    if is_template {
         pod_name.to_owned()
     } else {
         format!("pod/{pod_name}")
     }
 }
 
-/// Moves the failed reads of DaemonSets and their pods that cannot change a report to [`Inventory::harmless_gaps`]. If
-/// `every_node_has_kube_system_proxy`, a kube-proxy in another namespace would not count anyway.
-pub(super) fn set_aside_harmless_daemon_set_gaps(
+/// The components that this read shows in DaemonSets outside kube-system, by their pods or their templates.
+#[cfg(feature = "live")]
+pub(crate) fn components_outside_kube_system(observed: &Observed) -> impl Iterator<Item = Component> {
+    let pods = observed.pods.items().iter();
+    let pods = pods
+        .filter(|pod| super::component::DaemonSetOutsideKubeSystem::owning_pod(&pod.meta, None).is_some());
+    let unread = observed
+        .gaps
+        .iter()
+        .filter_map(ReadGap::daemon_set_with_unread_pods);
+    (pods.flat_map(|pod| &pod.containers))
+        .chain(unread.flat_map(|it| &it.containers))
+        .filter_map(proxy_or_cloud_manager_named_by)
+}
+
+/// Decides what each failed read of DaemonSets or of their pods means. One that may hide a version which counts is a required
+/// gap, and one that cannot change a report moves to [`Inventory::harmless_gaps`]. `seen_earlier` has the components that
+/// an earlier read of this run has found in such DaemonSets.
+pub(super) fn weigh_daemon_set_gaps(
     inventory: &mut Inventory,
     every_node_has_kube_system_proxy: bool,
+    seen_earlier: &BTreeSet<Component>,
 ) {
     let (is_hosted, is_managed) = (inventory.hosted.is_some(), inventory.has_managed_control_plane());
+    let counts = |component| component != Component::KubeProxy || !every_node_has_kube_system_proxy;
     let is_harmless = |gap: &mut Gap| match &gap.reason {
+        GapReason::Read(read) if read.is_about_daemon_sets() && is_hosted => true,
         GapReason::Read(ReadGap::DaemonSetPods { daemon_set, .. }) => {
-            is_hosted
-                || daemon_set.are_all_pods_updated()
-                || every_node_has_kube_system_proxy && daemon_set.component() == Some(Component::KubeProxy)
+            let hides_proxy = daemon_set.runs(Component::KubeProxy) && counts(Component::KubeProxy);
+            let hides_manager =
+                daemon_set.runs(Component::CloudControllerManager) && !daemon_set.are_all_pods_updated();
+            !hides_proxy && !hides_manager
         }
-        // A provider runs the cloud-controller-manager itself, and its kube-proxy in kube-system.
-        GapReason::Read(gap) => gap.may_lack_any_object_of(Resource::DaemonSets) && (is_hosted || is_managed),
+        GapReason::Read(read) if read.may_lack_any_object_of(Resource::DaemonSets) => {
+            let hides_known = seen_earlier.iter().copied().any(counts);
+            gap.required |= hides_known;
+            // A provider runs the cloud-controller-manager itself, and its kube-proxy in kube-system.
+            is_managed && !hides_known
+        }
         _ => false,
     };
     inventory.harmless_gaps = inventory.gaps.extract_if(.., is_harmless).collect();
 }
 
-/// All failed or incomplete reads, except those of DaemonSets and their pods that cannot change a report.
+/// All failed or incomplete reads, except those of DaemonSets and their pods that cannot change a report. It is for
+/// `save`, which has no inventory.
 pub(crate) fn read_gaps_that_affect_report(observed: &Observed) -> Vec<ReadGap> {
     let mut gaps = observed.unread();
     if gaps.iter().any(ReadGap::is_about_daemon_sets) {

@@ -13,6 +13,7 @@ use super::image;
 use super::observed::{
     Observed, ObservedContainer, ObservedOperator, ObservedPod, lease_liveness_by_host, non_empty,
 };
+use super::reading::RunState;
 use super::static_pods::StaticPods;
 use super::version::Minor;
 use crate::platforms::apiserver_argument_kept_by_redaction;
@@ -23,6 +24,8 @@ pub struct PodAndOperatorDetails {
     unwell: HashMap<(Component, CompactString), UnhealthyContainer>,
     /// The names of the pods that are being deleted.
     terminating: HashSet<CompactString>,
+    /// The names of the Deployments' pods that are being deleted, while another pod runs their component.
+    replaced: HashSet<CompactString>,
     /// The name of the kube-proxy container, by the name of its DaemonSet.
     proxy_containers: HashMap<String, String>,
     /// The DaemonSet of each cloud-controller-manager outside kube-system, by the name of its pod.
@@ -75,6 +78,7 @@ impl PodAndOperatorDetails {
                 .filter_map(unhealthy_container_keyed_by_pod)
                 .collect(),
             terminating: terminating.map(|pod| pod.meta.name.as_str().into()).collect(),
+            replaced: replaced_pods_of_deployments(component_pods),
             proxy_containers: proxy_container_names_by_daemon_set(pods),
             static_pods: StaticPods::find_control_plane_and_etcd_pods(pods, component_pods, hosted),
             lease_liveness_by_host: lease_liveness_by_host(observed.leases.items()),
@@ -112,6 +116,29 @@ impl PodAndOperatorDetails {
     pub(crate) fn is_pod_terminating(&self, pod_name: &str) -> bool {
         self.terminating.contains(pod_name)
     }
+
+    pub(super) fn is_pod_replaced(&self, pod_name: &str) -> bool {
+        self.replaced.contains(pod_name)
+    }
+}
+
+/// A pod on a dead node is never removed, although its Deployment has started another one elsewhere.
+fn replaced_pods_of_deployments(
+    component_pods: &[(&ObservedPod, ComponentInPod<'_>)],
+) -> HashSet<CompactString> {
+    let is_of_deployment =
+        |pod: &ObservedPod| pod.meta.owner.as_ref().is_some_and(|it| it.kind == "ReplicaSet");
+    let own = || component_pods.iter().filter(|(pod, _)| is_of_deployment(pod));
+    let running = own().filter(|(pod, claim)| {
+        !pod.meta.deleting && RunState::of_container(pod, claim.container) == RunState::Runs
+    });
+    let running: HashSet<_> = running
+        .map(|(pod, claim)| (claim.component, &pod.meta.namespace))
+        .collect();
+    own()
+        .filter(|(pod, claim)| pod.meta.deleting && running.contains(&(claim.component, &pod.meta.namespace)))
+        .map(|(pod, _)| pod.meta.name.as_str().into())
+        .collect()
 }
 
 fn proxy_container_names_by_daemon_set(pods: &[ObservedPod]) -> HashMap<String, String> {

@@ -389,6 +389,8 @@ pub struct UnreadPod {
     pub component: Component,
     pub namespace: Option<String>,
     pub pod: String,
+    /// Whether the template of a DaemonSet stands in for the pod.
+    pub is_template: bool,
     pub node: Option<String>,
     pub container: Option<String>,
     pub image: Option<String>,

@@ -3,6 +3,7 @@
 use super::gap::{UnreadPod, WhyUnread};
 use super::observed::{ObservedContainer, ObservedPod};
 use super::read_gap::trimmed_excerpt_if_not_empty;
+use super::reading::RunState;
 
 /// The `reason` values in the status of a container that is only starting.
 const STARTING: [&str; 2] = ["ContainerCreating", "PodInitializing"];
@@ -66,6 +67,8 @@ impl NotRunningStatus {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct UnhealthyContainer {
     pub(crate) pod: String,
+    /// Whether a [template](ObservedPod::is_template) stands in for the pod.
+    pub(crate) is_template: bool,
     pub(crate) namespace: Option<String>,
     pub(crate) container: String,
     /// Why the container does not run; `None` if it is running but not ready.
@@ -86,12 +89,31 @@ impl UnhealthyContainer {
         let reason = status.not_running.as_ref()?.reason.clone();
         Some(Self {
             pod: pod.meta.name.clone(),
+            is_template: pod.is_template,
             namespace: pod.meta.namespace.clone(),
             container: container.name.clone(),
             reason,
             restarts: status.restarts,
             has_log: status.running || status.terminated || status.has_last_state || status.restarts > 0,
         })
+    }
+
+    /// Describes this container of the pod if it does not run, also if a Pending pod has no status for it yet.
+    pub(super) fn if_unhealthy_or_never_run(
+        pod: &ObservedPod,
+        container: &ObservedContainer,
+    ) -> Option<Self> {
+        let pending = || Self {
+            pod: pod.meta.name.clone(),
+            is_template: false,
+            namespace: pod.meta.namespace.clone(),
+            container: container.name.clone(),
+            reason: Some(PENDING.to_owned()),
+            restarts: 0,
+            has_log: false,
+        };
+        let never_ran = RunState::of_container(pod, Some(container)) == RunState::NeverRun;
+        Self::from_status_if_unhealthy(pod, container).or_else(|| never_ran.then(pending))
     }
 
     /// Describes the container of a pod that shows no version because the container never ran, or the pod has ended.
@@ -103,6 +125,7 @@ impl UnhealthyContainer {
         };
         Self {
             pod: pod.pod.clone(),
+            is_template: pod.is_template,
             namespace: pod.namespace.clone(),
             container: pod.container.clone().unwrap_or_default(),
             reason: Some(reason.to_owned()),

@@ -131,6 +131,13 @@ impl WantedMetadataKeys {
         key.starts_with(ROLE_PREFIX) || LABELS.contains(key) || self.extra.contains(key)
     }
 
+    /// Whether to keep this label: its key is wanted, or it marks MicroShift. Any other value of that key is the type of a
+    /// machine, which is not needed.
+    pub(crate) fn label_with_value(&self, key: &str, value: &[u8]) -> bool {
+        let (mark, microshift) = crate::platforms::openshift::MICROSHIFT;
+        self.label(key) || key == mark && value == microshift.as_bytes()
+    }
+
     pub fn annotation(&self, key: &str) -> bool {
         ANNOTATIONS.contains(key)
     }

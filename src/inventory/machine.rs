@@ -27,6 +27,7 @@ pub struct Machine {
     pub(crate) repelling: Box<[Taint]>,
     pub(super) is_being_removed: bool,
     pub(super) has_deletion_time: bool,
+    pub(super) lacks_etcd_vote: bool,
     /// Whether the machine is switched off, by its shutdown taint. That taint stays until the node is Ready again, so it
     /// counts only while the kubelet reports nothing.
     pub(super) is_shut_down: bool,
@@ -55,6 +56,7 @@ impl Machine {
                 .cloned()
                 .collect(),
             is_being_removed: node.meta.deleting || node.taints.iter().any(|it| it.key == SCALE_DOWN_TAINT),
+            lacks_etcd_vote: node.lacks_etcd_vote,
             has_deletion_time: node.meta.deleting,
             is_shut_down: node.taints.iter().any(|it| it.key == SHUTDOWN_TAINT)
                 && node.ready.as_deref() == Some("Unknown"),

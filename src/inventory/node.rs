@@ -289,7 +289,7 @@ pub struct ApiserverBinding {
 /// Why the kubelet and the kube-apiserver of a node are upgraded together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum BindingKind {
-    /// A single binary contains the kubelet and the kube-apiserver: k3s, RKE2, `MicroK8s`, k0s.
+    /// A single binary contains the kubelet and the kube-apiserver: k3s, RKE2, `MicroK8s`, `MicroShift`, k0s.
     OneBinary,
     /// The upgrade replaces the machine (kOps) or its operating system (OpenShift), and so both components.
     KopsMachine,

@@ -47,6 +47,8 @@ pub struct Observed {
     /// Failed reads that belong to none of these lists: a refused `/version`, the DaemonSets of other namespaces, or
     /// a file that may have been cut.
     pub gaps: Vec<ReadGap>,
+    /// The components that an earlier read of the same run has found in DaemonSets outside kube-system. It is not saved.
+    pub outside_earlier: std::collections::BTreeSet<super::component::Component>,
     pub extras: Extras,
 }
 
@@ -230,7 +232,11 @@ impl Owner {
     }
 }
 
+/// The Node condition in which k3s and RKE2 report whether a member of etcd is healthy and votes.
+pub(crate) const ETCD_IS_VOTER: &str = "EtcdIsVoter";
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub struct ObservedNode {
     pub meta: Meta,
     pub cordoned: bool,
@@ -240,6 +246,8 @@ pub struct ObservedNode {
     pub shows_taints: bool,
     /// The status of the Ready condition: `True`, `False`, `Unknown`; `None` where there is no such condition.
     pub ready: Option<String>,
+    /// Whether the condition [`ETCD_IS_VOTER`] is `False`.
+    pub lacks_etcd_vote: bool,
     pub kubelet_version: Option<String>,
     pub runtime_version: Option<String>,
     pub os: Option<String>,
@@ -265,6 +273,8 @@ pub struct ObservedPod {
     pub meta: Meta,
     pub node: Option<String>,
     pub phase: Option<String>,
+    /// Whether this is no pod, but the template of a DaemonSet whose pods could not be read. Its name is `daemonset/NAME`.
+    pub is_template: bool,
     /// Whether the object has a status; a trimmed dump has none.
     pub has_status: bool,
     /// `spec.containers`, in order, without init containers.

@@ -122,7 +122,7 @@ impl Release {
         if instance.from == InstanceSource::ClusterOperator {
             return Some(Self::of(version).without_pre_release());
         }
-        if instance.from != InstanceSource::Pod {
+        if !matches!(instance.from, InstanceSource::Pod | InstanceSource::Template) {
             return Some(Self::of(version));
         }
         let own = Self::of_image_tag(version);

@@ -9,7 +9,7 @@ use super::gap::WhyUnread;
 use super::health::UnhealthyContainer;
 use super::read_gap::Resource;
 use super::selector::NodeSelector;
-use super::static_pods::{EtcdMember, MissingStaticPods};
+use super::static_pods::MissingStaticPods;
 use super::{Instance, Inventory, KubeProxy, Node, ProxyUpgradeUnit};
 
 /// Why a node or a component that should be running is not.
@@ -20,6 +20,8 @@ pub(crate) enum DownReason {
     Container(UnhealthyContainer),
     /// The Lease of this k0s controller is released or stale.
     Controller(String),
+    /// k3s or RKE2 reports that the member of etcd on this node has no vote.
+    NoVote(String),
     /// The named control plane or etcd node lacks these static pods.
     Missing(String, MissingStaticPods),
 }
@@ -43,6 +45,8 @@ pub(crate) struct ClusterHealth<'a> {
     /// By node name, the kube-proxy pod that has ended on each node that has no other kube-proxy.
     ended: HashMap<&'a str, UnhealthyContainer>,
     missing: Vec<(&'a Node, MissingStaticPods)>,
+    /// The nodes with the role `etcd` whose member has no vote.
+    without_vote: Vec<&'a Node>,
 }
 
 impl<'a> ClusterHealth<'a> {
@@ -59,6 +63,9 @@ impl<'a> ClusterHealth<'a> {
         let unread = |why| inventory.unread.iter().filter(move |pod| pod.why == why);
         Self {
             inventory,
+            without_vote: (inventory.nodes.iter())
+                .filter(|it| it.machine.lacks_etcd_vote && it.has_etcd_role())
+                .collect(),
             leaving: such(Node::is_being_removed_or_stopped).collect(),
             not_ready: such(Node::is_not_ready).collect(),
             gone: unlisted.filter(|_| has_all_nodes).collect(),
@@ -120,30 +127,46 @@ impl<'a> ClusterHealth<'a> {
         self.why_node_or_container_is_down(Some(&node.name), Some(pod))
     }
 
+    /// Why this instance does not run. A pod that has been replaced, or whose worker is leaving, need not.
     pub(crate) fn why_instance_is_down(&self, instance: &Instance) -> Option<DownReason> {
+        if instance
+            .node
+            .as_deref()
+            .is_some_and(|node| self.leaving.contains(node))
+            || self.inventory.details.is_pod_replaced(&instance.name)
+        {
+            return None;
+        }
         self.why_node_or_container_is_down(
             instance.node.as_deref(),
             self.unhealthy_or_pending_container(instance.component, &instance.name),
         )
     }
 
-    /// The members of etcd that do not run.
-    pub(crate) fn down_etcd_members(&self) -> impl Iterator<Item = (&'a EtcdMember, DownReason)> {
-        let members = self.inventory.details.static_pods.etcd.iter();
-        members.filter_map(|it| {
-            Some((
-                it,
-                self.why_node_or_container_is_down(it.node.as_deref(), it.unwell.as_ref())?,
-            ))
-        })
+    /// The members of etcd that do not run or have no vote, each with its name and its node.
+    pub(crate) fn down_etcd_members(&self) -> Vec<(&'a String, Option<&'a String>, DownReason)> {
+        let pods = self.inventory.details.static_pods.etcd.iter().filter_map(|it| {
+            let down = self.why_node_or_container_is_down(it.node.as_deref(), it.unwell.as_ref())?;
+            Some((&it.pod, it.node.as_ref(), down))
+        });
+        let mut down: Vec<_> = pods.collect();
+        for node in &self.without_vote {
+            if !down.iter().any(|(_, own, _)| *own == Some(&node.name)) {
+                let why = DownReason::of_not_ready_node(node)
+                    .unwrap_or_else(|| DownReason::NoVote(node.name.clone()));
+                down.push((&node.name, Some(&node.name), why));
+            }
+        }
+        down
     }
 
     /// Why etcd is down on this host: its member does not run, or is missing. `None` if neither is so.
     pub(crate) fn why_etcd_is_down_on(&self, node: &Node) -> Option<DownReason> {
         let own = self
             .down_etcd_members()
-            .find(|(it, _)| it.node.as_ref() == Some(&node.name));
-        own.map(|(_, down)| down).or_else(|| {
+            .into_iter()
+            .find(|(_, own, _)| *own == Some(&node.name));
+        own.map(|(.., down)| down).or_else(|| {
             let missing = self.static_pods_missing_on(node).filter(|it| it.etcd)?;
             Some(DownReason::Missing(node.name.clone(), missing.clone()))
         })

@@ -69,7 +69,7 @@ impl StaticPods {
                     node: node(pod),
                     version: own.and_then(|it| etcd_version(it.image.as_deref()?)),
                     unwell: own
-                        .and_then(|container| UnhealthyContainer::from_status_if_unhealthy(pod, container)),
+                        .and_then(|container| UnhealthyContainer::if_unhealthy_or_never_run(pod, container)),
                 }
             });
         let mut etcd: Vec<EtcdMember> = members.collect();

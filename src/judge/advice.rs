@@ -3,6 +3,7 @@
 use super::plans::Plans;
 use super::risks::AdviceAndRiskInputs;
 use crate::advice::{self, Advice, ClusterAccess, RunbookRequest};
+use crate::plan::PlanOptions;
 use crate::plan::steps::{Direction, Plan};
 use crate::policy::skew_policy::Policy;
 use crate::report::{Mode, Source};
@@ -20,18 +21,21 @@ impl AdviceAndRiskInputs<'_> {
         let (Some(rest), options) = (&self.progress.rest, self.options) else {
             return Advice::default();
         };
+        let plan_options = PlanOptions {
+            rollout: options.question.rollout.clone(),
+            ..options.plan.clone()
+        };
         let request = RunbookRequest {
             rest,
             planned: plans.plan.as_ref().map_or(0, |plan| plan.steps.len()),
+            is_lockstep: plans.facts.lockstep,
+            flags_of_plan: plan_options.without_rollout(self.inventory).as_flags(),
+            choices: &options.choices,
             lacks_data: self.is_incomplete && !options.question.allow_incomplete,
             without_kube_proxy: self.nodes_to_warn_of_missing_kube_proxy(plans),
         };
-        let finish_nodes = options
-            .plan
-            .finish_nodes_flag_for_rerun_command(rest, self.inventory);
-        let mut access = source.access_for_generated_commands(
-            options.flags_to_repeat_this_run(source.mode == Mode::Live, finish_nodes),
-        );
+        let mut access =
+            source.access_for_generated_commands(options.flags_to_repeat_this_run(source.mode == Mode::Live));
         access.cluster_entry = kubeconfig_cluster_name;
         let stopping = self.risks_that_make_upgrade_commands_fail(plans);
         let ending_images: Vec<_> = stopping

@@ -1,5 +1,6 @@
 //! Snapshots of a live cluster: one read, or [`ClusterUpdates`] as it changes, for `-w`, `-i` and the gate server.
 
+use std::collections::BTreeSet;
 use std::time::Instant;
 
 use super::error::Error;
@@ -9,7 +10,10 @@ use crate::collect::connect::{ConnectError, ConnectErrorKind, ConnectOptions, Co
 use crate::collect::live::{self, ClusterFollower, ClusterReadRequest, LiveSource};
 use crate::collect::masking::SecretMasker;
 use crate::collect::update::Update;
+use crate::inventory::component::Component;
+use crate::inventory::daemon_set::components_outside_kube_system;
 use crate::inventory::observed::Observed;
+use crate::inventory::read_gap::Resource;
 use crate::report::{ReadAt, Source};
 
 impl Snapshot {
@@ -119,6 +123,8 @@ impl SnapshotFailure {
 pub(crate) struct ClusterUpdates {
     pub(crate) follower: ClusterFollower,
     scope: ReadScope,
+    /// The components that the reads so far have found in DaemonSets outside kube-system.
+    outside: BTreeSet<Component>,
 }
 
 impl ClusterUpdates {
@@ -137,6 +143,7 @@ impl ClusterUpdates {
         Some(Self {
             follower,
             scope: reading.scope.clone(),
+            outside: BTreeSet::new(),
         })
     }
 
@@ -155,7 +162,18 @@ impl ClusterUpdates {
         let follower = &self.follower;
         let update =
             update.map_err(|error| SnapshotFailure::from_connect_error(&error, &follower.options))?;
-        Ok(update.map(|read| {
+        Ok(update.map(|mut read| {
+            // While the DaemonSets can be listed, what they show is all there is.
+            if read
+                .0
+                .gaps
+                .iter()
+                .any(|gap| gap.may_lack_any_object_of(Resource::DaemonSets))
+            {
+                read.0.outside_earlier.clone_from(&self.outside);
+            } else {
+                self.outside = components_outside_kube_system(&read.0).collect();
+            }
             Snapshot::from_live_read(
                 read,
                 follower.credential_masker(),

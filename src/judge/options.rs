@@ -6,6 +6,7 @@ use jiff::tz::TimeZone;
 
 use super::error::Error;
 use crate::collect::cap::ObjectCountCap;
+use crate::hints::TypedChoices;
 use crate::inventory::Inventory;
 use crate::inventory::assumption::{self, Assumption};
 use crate::inventory::labels::WantedMetadataKeys;
@@ -49,6 +50,8 @@ pub struct Options {
     /// The flags, as typed, that generated commands must repeat and that the other fields cannot reproduce: paths of
     /// files, `--rollout` and `--fail-on`.
     pub(crate) typed_flags: RunFlags,
+    /// The typed flags that a hint may have to tell its reader to leave out.
+    pub(crate) choices: TypedChoices,
 }
 
 /// The options that decide what is read. Snapshots of one cluster with the same scope can replace each other.
@@ -264,7 +267,7 @@ impl Options {
 
     /// Whether this risk fails the gate, unless a waiver covers it.
     pub(super) fn gate_fails_on_risk(&self, risk: &Risk) -> bool {
-        self.fail_on_risk || self.is_upgrade_preflight() && risk.fails_preflight_check()
+        self.fail_on_risk || self.is_upgrade_preflight() && risk.stops_preflight
     }
 
     /// The result that each waiver has in a cluster without any matching finding or risk: expired, unmatched, and so on.
@@ -279,12 +282,8 @@ impl Options {
     }
 
     /// The flags that repeat this run in a generated command, except the target, `--assume` and the connection flags.
-    pub(super) fn flags_to_repeat_this_run(
-        &self,
-        is_live_cluster: bool,
-        finish_nodes_flag: Option<bool>,
-    ) -> RunFlags {
-        let (plan, question, scope) = (&self.plan, &self.question, &self.scope);
+    pub(super) fn flags_to_repeat_this_run(&self, is_live_cluster: bool) -> RunFlags {
+        let (question, scope) = (&self.question, &self.scope);
         let policy = match self.policy {
             PolicyChoice::Auto | PolicyChoice::File(_) => None,
             PolicyChoice::Upstream => Some("upstream"),
@@ -292,14 +291,7 @@ impl Options {
         };
         let mut flags = RunFlags::default();
         flags.add_boolean_flag_if_given(Flag::Rollback, question.rollback.then_some(true));
-        flags.add_boolean_flag_if_given(Flag::FinishNodes, finish_nodes_flag);
-        flags.add_boolean_flag_if_given(Flag::Lockstep, plan.lockstep);
-        flags.add_boolean_flag_if_given(Flag::WholePools, plan.whole_pools);
-        flags.add_boolean_flag_if_given(Flag::KeepRollback, plan.keep_rollback.then_some(true));
-        flags.add(
-            Flag::NodeStep,
-            plan.node_step_one.map(|one| if one { "one" } else { "max" }),
-        );
+        flags.append(&self.plan.as_flags());
         flags.add(Flag::Policy, policy);
         flags.add(
             Flag::ServerVersion,

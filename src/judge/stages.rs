@@ -82,7 +82,6 @@ impl ClusterToJudge {
             policy::evaluate_with_rules(policy::rules::ALL, &inventory, &policy, &question, staged);
         let mut flags = options.plan.clone();
         flags.rollout.clone_from(&question.rollout);
-        flags.verifies = options.verify;
         let rest = TargetVersion::from_question(&options.question, &inventory, reached.is_some())
             .map(|goal| TargetProgress::of(goal, options.question.rollback, (&inventory, &policy), &flags));
         if let Some((names, rest)) = question.rollout.as_ref().zip(rest.as_ref()) {
@@ -126,6 +125,7 @@ impl ClusterToJudge {
                 .is_some();
 
         let (has_table_rows, lacks_operators) = (inventory.extras.has_table_rows, inventory.lacks_operators);
+        let is_lockstep_usual = crate::platforms::upgrade_behaviour(&inventory).is_lockstep_usual();
         let keys_failing_today = (expects == ExpectedProgress::AtTarget)
             .then(|| assessment.finding_keys_failing_without_target(options.question.fail_on));
         let report = report::assemble(ReportParts {
@@ -145,15 +145,28 @@ impl ClusterToJudge {
             keys_failing_today: keys_failing_today.unwrap_or_default(),
             fail_on_skip: options.fail_on_skip,
             expects,
+            choices: options.choices.clone(),
             accepted,
             source: self.source,
             assumed,
             excluded: self.excluded,
         });
+        let prints_waiver = options.is_upgrade_preflight()
+            && risks
+                .iter()
+                .any(|it| it.fails_gate() && it.has_traceless_remedy());
         let judgement = Judgement {
+            waiver_date: prints_waiver.then(|| {
+                options
+                    .question
+                    .waivers
+                    .today
+                    .saturating_add(jiff::Span::new().weeks(1))
+            }),
             good_until: SupportedControlPlaneMinors::from_report(&report, &policy),
             report,
             plan_facts: plans.facts,
+            is_lockstep_usual,
             patched: plans.patched,
             advice,
             masker: self.masker,

@@ -2,6 +2,9 @@
 //!
 //! From 1.31 to 1.33, with one node at 1.30: that node goes to 1.31, then come the hop to 1.32, all nodes and
 //! kube-proxies to 1.32, the hop to 1.33, and all of them to 1.33.
+//!
+//! A worker that must be replaced anyway loses nothing by waiting. It stays until the last slot that the policy allows, and
+//! follows the control plane from then on.
 
 use super::problem::group_version::NodeGroupVersion;
 use super::problem::groups::{DaemonSet, NodeGroup, PlannedVersion, Subproblem};
@@ -77,6 +80,7 @@ fn lockstep_states_of_subproblem<'a>(
             .collect(),
         moves: Vec::new(),
         node_rolls: 0,
+        waits: Vec::new(),
     });
     while let Some(start) = next {
         let slot = start.upgraded_until_next_control_plane_step();
@@ -97,6 +101,8 @@ struct LockstepState<'a> {
     daemon_sets: Vec<PlannedVersion>,
     moves: Vec<NodeOrProxyUpgrade>,
     node_rolls: u64,
+    /// For each node group, whether it is left as it is in this period.
+    waits: Vec<bool>,
 }
 
 /// Whether a node upgrade or kube-proxy update must reach the highest minor on offer, or may stop below it.
@@ -126,6 +132,44 @@ impl LockstepState<'_> {
                 return least;
             }
         }
+        if let Some(waits) = self.groups_whose_replacement_can_wait() {
+            let later = Self {
+                waits,
+                ..self.clone()
+            }
+            .with_all_but_waiting_groups_upgraded();
+            if later.after_control_plane_upgrade().is_some() {
+                return later;
+            }
+        }
+        self.with_all_but_waiting_groups_upgraded()
+    }
+
+    /// For each node group, whether it must be replaced, and stays within policy up to and after the next control plane
+    /// upgrade without that. `None` if no group does. With `--node-step one`, waiting would add replacements.
+    fn groups_whose_replacement_can_wait(&self) -> Option<Vec<bool>> {
+        self.model.control_plane_upgrade_after(self.number)?;
+        let must_be_replaced = |(group, at): (&NodeGroup, NodeGroupVersion)| {
+            at == group.version_today() && group.classes.iter().all(|it| it.profile.must_be_replaced)
+        };
+        let waits: Vec<bool> = self.groups_with_versions().map(must_be_replaced).collect();
+        if self.model.settings.node_step_one || !waits.contains(&true) {
+            return None;
+        }
+        let tried = Self {
+            waits,
+            ..self.clone()
+        }
+        .with_all_but_waiting_groups_upgraded();
+        let can_wait = |(index, (group, at))| {
+            tried.waits[index]
+                && tried.count_rules_broken_by(group, at) == 0
+                && !tried.group_blocks_control_plane_upgrade(index)
+        };
+        Some(tried.groups_with_versions().enumerate().map(can_wait).collect())
+    }
+
+    fn with_all_but_waiting_groups_upgraded(self) -> Self {
         let everything = self.clone().with_nodes_and_proxies_fully_upgraded(|_| true);
         let hop = self.model.control_plane_upgrade_after(self.number);
         if hop.is_none_or(|hop| hop.kind != StepKind::Hop) {
@@ -161,7 +205,7 @@ impl LockstepState<'_> {
     ) -> bool {
         let before = self.moves.len();
         for (index, group) in self.subproblem.groups.iter().enumerate() {
-            if !may_upgrade_group(self, index) {
+            if self.waits.get(index) == Some(&true) || !may_upgrade_group(self, index) {
                 continue;
             }
             let version = self.groups[index];
@@ -232,16 +276,18 @@ impl LockstepState<'_> {
 
     /// The number of skew rules that the nodes break in the current state. Identical nodes count once.
     fn count_broken_rules(&self) -> u64 {
-        let classes = self
-            .groups_with_versions()
-            .flat_map(|(group, at)| group.classes.iter().map(move |class| (class, at)));
-        classes
-            .map(|(class, at)| {
-                self.model
-                    .violations(class, at, &self.daemon_sets, self.number)
-                    .count()
-            })
+        self.groups_with_versions()
+            .map(|(group, at)| self.count_rules_broken_by(group, at))
             .sum()
+    }
+
+    fn count_rules_broken_by(&self, group: &NodeGroup, version: NodeGroupVersion) -> u64 {
+        let broken = |class| {
+            self.model
+                .violations(class, version, &self.daemon_sets, self.number)
+                .count()
+        };
+        group.classes.iter().map(broken).sum()
     }
 
     /// The versions of the DaemonSets after the next control plane upgrade; `None` if there is no further one.
@@ -286,6 +332,7 @@ impl LockstepState<'_> {
             daemon_sets,
             moves: Vec::new(),
             node_rolls: 0,
+            waits: Vec::new(),
             ..*self
         })
     }

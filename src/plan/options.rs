@@ -5,7 +5,8 @@ use std::collections::{BTreeSet, HashSet};
 use super::rest::TargetProgress;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::{Inventory, Node};
-use crate::platforms::{self, KubeProxyUpdate, Lockstep, LostWhenLagging, PlatformSpec, UpgradeBehaviour};
+use crate::platforms::{self, KubeProxyUpdate, Lockstep, PlatformSpec, UpgradeBehaviour};
+use crate::run_flags::{Flag, RunFlags};
 
 /// The options from the command line; `None` means the default of the platform.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,9 +24,6 @@ pub struct PlanOptions {
     pub rollout: Option<Vec<String>>,
     /// Whether all nodes and kube-proxies are upgraded after every control plane upgrade. This implies `finish_nodes`.
     pub lockstep: Option<bool>,
-    /// Whether `--verify` was given. A platform that by default upgrades all nodes after every control plane upgrade
-    /// (`Lockstep::ByDefault`) then loses that default.
-    pub verifies: bool,
     pub unfinished: UnfinishedPlatformUpgrade,
 }
 
@@ -110,7 +108,7 @@ impl PlanOptions {
             keep_rollback: self.keep_rollback,
             lockstep,
             sets_one_version: habits.sets_one_version,
-            is_lockstep_usual: habits.lockstep != Lockstep::OnRequest,
+            is_lockstep_usual: habits.is_lockstep_usual(),
             updates_replace_nodes: matches!(
                 PlatformSpec::that_upgrades_control_plane(inventory).kube_proxy,
                 KubeProxyUpdate::WithPool
@@ -132,11 +130,8 @@ impl PlanOptions {
     /// Whether `--finish-nodes` also means that all nodes are upgraded after every control plane upgrade. The plan with
     /// the least work would take a worker from 1.31 to 1.34 at once, which kubeadm cannot do in place, and with which
     /// Canonical Kubernetes admits no new control-plane machine.
-    pub(super) fn finish_nodes_implies_lockstep(&self, inventory: &Inventory) -> bool {
-        let would_replace = PlatformSpec::that_upgrades_control_plane(inventory)
-            .habits
-            .lagging_workers
-            == Some(LostWhenLagging::InPlaceUpgrade);
+    fn finish_nodes_implies_lockstep(&self, inventory: &Inventory) -> bool {
+        let would_replace = PlatformSpec::that_upgrades_control_plane(inventory).replaces_lagging_workers();
         (would_replace
             || platforms::needs_uniform_nodes_to_join_host(inventory)
             || self.prefers_lockstep(&platforms::upgrade_behaviour(inventory)))
@@ -147,14 +142,13 @@ impl PlanOptions {
     /// Whether the platform prefers to upgrade all nodes after every control plane upgrade, and no flag overrides that.
     /// `--rollout` and `--keep-rollback` ask to leave nodes behind.
     fn prefers_lockstep(&self, habits: &UpgradeBehaviour) -> bool {
-        habits.lockstep != Lockstep::OnRequest && self.rollout.is_none() && !self.keep_rollback
+        habits.is_lockstep_usual() && self.rollout.is_none() && !self.keep_rollback
     }
 
     /// Whether all nodes go to the target even without `--finish-nodes`, because the platform prefers that they follow
     /// every control plane upgrade.
     fn upgrades_all_nodes_by_default(&self, habits: &UpgradeBehaviour) -> bool {
-        self.prefers_lockstep(habits)
-            && (habits.lockstep == Lockstep::Needed || !self.verifies && self.lockstep != Some(false))
+        self.prefers_lockstep(habits) && (habits.lockstep == Lockstep::Needed || self.lockstep != Some(false))
     }
 
     /// Whether all nodes follow every control plane upgrade only because the platform prefers it, without a flag that
@@ -164,19 +158,35 @@ impl PlanOptions {
             && self.upgrades_all_nodes_by_default(&platforms::upgrade_behaviour(inventory))
     }
 
-    /// The value of `--finish-nodes` for the suggested commands that run this check again; `None` to omit the flag. Some
-    /// of them have `--verify`, so a default that depends on that flag is written out.
-    pub(crate) fn finish_nodes_flag_for_rerun_command(
-        &self,
-        progress: &TargetProgress,
-        inventory: &Inventory,
-    ) -> Option<bool> {
-        let habits = platforms::upgrade_behaviour(inventory);
-        let depends_on_verify = habits.lockstep == Lockstep::ByDefault
-            && self.prefers_lockstep(&habits)
-            && self.lockstep.is_none()
-            && !progress.is_rollback;
-        (self.finish_nodes).or(depends_on_verify.then(|| progress.must_all_nodes_reach_target()))
+    /// These options without the rollout list, whose names can be gone after a step. Where that list switches a default of
+    /// the platform off, a flag does so in its place.
+    pub(crate) fn without_rollout(&self, inventory: &Inventory) -> Self {
+        let own = self.with_platform_defaults(inventory);
+        let mut other = Self {
+            rollout: None,
+            ..self.clone()
+        };
+        let usual = other.with_platform_defaults(inventory);
+        if usual.finish_nodes != own.finish_nodes {
+            other.finish_nodes = Some(own.finish_nodes);
+        } else if usual.lockstep != own.lockstep {
+            other.lockstep = Some(own.lockstep);
+        }
+        other
+    }
+
+    /// The flags that select this plan, apart from the rollout list.
+    pub(crate) fn as_flags(&self) -> RunFlags {
+        let mut flags = RunFlags::default();
+        flags.add_boolean_flag_if_given(Flag::FinishNodes, self.finish_nodes);
+        flags.add_boolean_flag_if_given(Flag::Lockstep, self.lockstep);
+        flags.add_boolean_flag_if_given(Flag::WholePools, self.whole_pools);
+        flags.add_boolean_flag_if_given(Flag::KeepRollback, self.keep_rollback.then_some(true));
+        flags.add(
+            Flag::NodeStep,
+            self.node_step_one.map(|one| if one { "one" } else { "max" }),
+        );
+        flags
     }
 
     /// The node names that `--rollout` gives, as a set.

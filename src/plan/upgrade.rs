@@ -212,36 +212,36 @@ fn build_unchecked_plan(
     plan.lower_bound = (!solution.is_proved).then_some(solution.lower_bound.min(plan.node_rolls));
     if plan.obstacle.is_none() && plan.proved {
         let windows_and_rolls = (plan.windows, plan.node_rolls);
-        plan.alternatives = window_and_upgrade_counts_per_strategy(
-            task,
-            flags_with_defaults,
-            windows_and_rolls,
-            flags.finish_nodes_implies_lockstep(inventory),
-        );
+        plan.alternatives =
+            window_and_upgrade_counts_per_strategy(task, (inventory, flags), windows_and_rolls);
     }
     plan
 }
 
-/// The maintenance windows and node upgrades that each planning strategy needs. `chosen_window_and_node_upgrade_counts`
-/// has them for `chosen_settings`, which are not planned again. Strategies that do not reach the target are left out.
+/// The maintenance windows and node upgrades of the plan with the fewest node upgrades, and of the plans with one flag added
+/// to `flags`. `chosen_window_and_node_upgrade_counts` has them for `flags`, which are not planned again. Strategies that
+/// do not reach the target are left out.
 fn window_and_upgrade_counts_per_strategy<'a>(
     task_with_settings: impl Fn(PlanSettings) -> PlanningTask<'a>,
-    chosen_settings: PlanSettings,
+    (inventory, flags): (&Inventory, &PlanOptions),
     chosen_window_and_node_upgrade_counts: (usize, usize),
-    finish_nodes_implies_lockstep: bool,
 ) -> Vec<Alternative> {
+    let chosen_settings = flags.with_platform_defaults(inventory);
     let ways = [
-        (PlanStrategy::Least, false, false),
-        (PlanStrategy::NodeStepOne, true, false),
-        (PlanStrategy::FinishNodes, false, true),
+        PlanStrategy::Least,
+        PlanStrategy::NodeStepOne,
+        PlanStrategy::FinishNodes,
     ];
-    let priced = ways.into_iter().filter_map(|(way, node_step_one, finish_nodes)| {
-        let settings = PlanSettings {
-            node_step_one,
-            finish_nodes,
-            lockstep: finish_nodes && finish_nodes_implies_lockstep,
-            ..chosen_settings
-        };
+    let priced = ways.into_iter().filter_map(|way| {
+        let mut other = flags.clone();
+        match way {
+            PlanStrategy::Least => {
+                (other.node_step_one, other.finish_nodes, other.lockstep) = (Some(false), Some(false), None);
+            }
+            PlanStrategy::NodeStepOne => other.node_step_one = Some(true),
+            PlanStrategy::FinishNodes => other.finish_nodes = Some(true),
+        }
+        let settings = other.with_platform_defaults(inventory);
         let (windows, node_rolls) = if settings == chosen_settings {
             chosen_window_and_node_upgrade_counts
         } else if settings.lockstep {

@@ -97,7 +97,7 @@ pub(crate) static UPGRADE: TaskTemplate = instruction_template(
 ).with_special_procedure(SpecialProcedure::ClusterApi);
 
 pub(crate) const NO_SCALE_UP: &str = "# Until the workers run {to} too, a MachineSet with kubeadm bootstrap creates no machine: no scale-up, and no remediation.
-#! `--lockstep` upgrades them after every step.";
+#! {unless:lockstep}{lockstep} upgrades them after every step.";
 
 pub(crate) static UPGRADE_DEPLOYMENT: TaskTemplate = instruction_template(
     UPGRADES,

@@ -177,7 +177,7 @@ pub(crate) static NODE_GROUPS: NodeUpgrader = NodeUpgrader {
     ),
     // The API reference of EKS has such a rule, which was lifted in 2023.
     with_control_plane: Some(
-        "#? **EKS refuses because a node group is older than the control plane.** Plan again with `--lockstep`.",
+        "#? {unless:lockstep}**EKS refuses because a node group is older than the control plane.** Plan again with {lockstep}.",
     ),
     if_patch: Some(
         "#! First check that [an AMI](https://docs.aws.amazon.com/eks/latest/userguide/eks-linux-ami-versions.html) has kubelet {to}: a node group gets the newest one for {minor}.

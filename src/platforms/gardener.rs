@@ -70,5 +70,4 @@ pub(crate) static UPGRADE_POOL: TaskTemplate = instruction_template(
 {wait}",
 );
 
-pub(crate) const IN_PLACE: &str =
-    "#! If a pool has in-place updates, plan again with `--node-step one`: it may not skip a minor version.";
+pub(crate) const IN_PLACE: &str = "#! {unless:node-step-one}If a pool has in-place updates, plan again with `--node-step one`: it may not skip a minor version.";

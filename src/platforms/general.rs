@@ -16,6 +16,7 @@ pub(crate) static UNKNOWN: PlatformSpec = PlatformSpec {
         ETCD_3_6,
         ETCD_3_7,
     ],
+    installs_any_version: true,
     kube_proxy: KubeProxyUpdate::Image,
     upgraders: &[&WINDOWS_HOSTS],
     ..SELF_MANAGED
@@ -73,7 +74,16 @@ pub(crate) static PREFLIGHT: TaskTemplate = command_template(
 )
 .marked_as_dry_run_or_diff();
 
+/// The checkbox with which a later step begins that cannot be rolled back. Days can lie between the steps.
+pub(crate) static NEW_BACKUP: TaskTemplate = instruction_template(
+    "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster",
+    "# **Back up etcd**{unless:etcd-pods| or your other datastore} again.",
+)
+.with_purpose(TaskPurpose::Chore);
+
 pub(crate) const PREFLIGHT_STOPS: &str = "#? **The preflight check says STOP.** Do not start the upgrade. Follow its last lines, or print the runbook again.";
+
+pub(crate) const TOO_EARLY: &str = "#? **`wait kube-apiserver` fails at once.** Those commands changed nothing: an earlier step for the control plane is not done, or a kube-apiserver is down. Do not remove that line. Print the runbook again.";
 
 pub(crate) const NO_PREFLIGHT: &str = "# This step has no preflight check, because {why}.";
 
@@ -122,12 +132,12 @@ kubectl uncordon {node}",
 .with_scope(TaskScope::DrainedHosts);
 
 /// The lines that follow the commands of [`HOST`] for workers whose upgrade tool is unknown, and so may replace them.
-pub(crate) const OR_REPLACED: &str = "# If your tool or provider replaces nodes, use it instead of the commands above, and then run only these.
+pub(crate) const OR_REPLACED: &str = "# If your tool or provider replaces nodes, use it instead of the commands above{if:apiservers-first| that drain them}, and then run only these.
 {wait}";
 
 /// [`OR_REPLACED`] for a plan with `--rollout`. It asks to put the new node names in that list, because the last check
 /// refuses a list of names that are gone.
-pub(crate) const OR_REPLACED_IN_ROLLOUT: &str = "# If your tool or provider replaces nodes, use it instead of the commands above, and then run only these.
+pub(crate) const OR_REPLACED_IN_ROLLOUT: &str = "# If your tool or provider replaces nodes, use it instead of the commands above{if:apiservers-first| that drain them}, and then run only these.
 # Put each new node name in the rollout list, also for the last check.
 {wait}";
 
@@ -214,8 +224,7 @@ pub(crate) static UNFINISHED: TaskTemplate = instruction_template(
 
 pub(crate) const ALWAYS_LATEST: &str = "# This upgrade always goes to the version of the control plane, {control-plane}; it cannot stop at {planned}.";
 
-pub(crate) const MAY_REFUSE_TO_SKIP: &str =
-    "#? **{platform} refuses to skip minor versions.** Plan again with `--node-step one`.";
+pub(crate) const MAY_REFUSE_TO_SKIP: &str = "#? {unless:node-step-one}**{platform} refuses to skip minor versions.** Plan again with `--node-step one`.";
 
 pub(crate) const WHOLE_GROUP: &str = "# This upgrades all of `{group}`, so it also replaces {others} of it.";
 
@@ -360,11 +369,12 @@ pub(crate) const NO_PRE_RELEASE: &str = "# This installs the release {tag}, and 
 
 /// Asks to plan again when one node of a pool has a newer build than the control plane. The usual command would downgrade
 /// that node, or take the others above the control plane.
-pub(crate) static ABOVE_CONTROL_PLANE: TaskTemplate = TaskTemplate { asks_to_replan: true, ..instruction_template(
+pub(crate) static ABOVE_CONTROL_PLANE: TaskTemplate = instruction_template(
     SKEW_POLICY,
     "# Plan again with `--target {version}`, which upgrades the control plane first. A node of this pool is newer than the control plane, and a pool has only one version.
 {wait}",
-) };
+)
+.that_asks_to_replan();
 
 pub(crate) const HIGHER_PATCH: &str =
     "# This installs {version}, because {typed} would downgrade what runs {version} already.";

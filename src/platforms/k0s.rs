@@ -17,6 +17,7 @@ use super::upgrader::{AUTOMATIC, KeptByUpgrade, LINUX, NodeCondition, NodeUpgrad
 pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     name: "k0s",
     title: "k0s",
+    installs_any_version: true,
     build: Some("+k0s."),
     markers: &[PlatformMarker::Version("+k0s"), PlatformMarker::Version("-k0s")],
     procedure: SpecialProcedure::K0s,

@@ -38,6 +38,7 @@ static WITH_CONTROLLER: PlatformSpec = PlatformSpec {
 pub(super) const PLAIN: PlatformSpec = PlatformSpec {
     name: "k3s",
     title: "k3s",
+    installs_any_version: true,
     build: Some(BUILD),
     markers: &[PlatformMarker::Version(BUILD)],
     servers_take_pods: true,
@@ -131,6 +132,7 @@ pub(crate) static SERVER: TaskTemplate = command_template(
 ssh {node} sudo systemctl restart k3s
 {wait} --fail-on-newer",
 )
+.that_installs_before_commands()
 .with_scope(TaskScope::Hosts)
 .with_precautions(&AFTER_BACKUP);
 
@@ -144,4 +146,5 @@ ssh {node} sudo systemctl restart k3s-agent
 {wait} --fail-on-newer
 kubectl uncordon {node}",
 )
+.that_installs_before_commands()
 .with_scope(TaskScope::DrainedHosts);

@@ -52,7 +52,10 @@ pub(crate) fn redaction_keeps_label_value(value: &str) -> bool {
             ImageMarker::Pinned(_, value) => Some(value),
             ImageMarker::System(..) => None,
         });
-        of_upgraders.chain(of_images).collect()
+        of_upgraders
+            .chain(of_images)
+            .chain([super::openshift::MICROSHIFT.1])
+            .collect()
     });
     VALUES.contains(value)
 }

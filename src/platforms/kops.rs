@@ -94,6 +94,7 @@ static WITH_KARPENTER: PlatformSpec = PlatformSpec {
 const PLAIN: PlatformSpec = PlatformSpec {
     name: "kops",
     title: "kOps",
+    installs_any_version: true,
     markers: &[PlatformMarker::Labels(&[GROUP]), PlatformMarker::ServerLabel(&[CONTROLLER])],
     pools: &[PoolLabel::Pool(GROUP)],
     control_plane: &UPGRADE,

@@ -28,6 +28,7 @@ pub(crate) static SPEC: PlatformSpec = PlatformSpec {
 pub(super) const PLAIN: PlatformSpec = PlatformSpec {
     name: "kubeadm",
     title: "kubeadm",
+    installs_any_version: true,
     takes_suffix: false,
     markers: &[PlatformMarker::ApiserverAnnotation(
         "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint",
@@ -129,7 +130,7 @@ kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metad
 .marked_as_dry_run_or_diff();
 
 pub(crate) static SWITCH_REPOSITORY: TaskTemplate = instruction_template(
-    UPGRADES,
+    "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/",
     "# **Switch to the Kubernetes {minor} package repository** on {hosts}.",
 )
 .with_purpose(TaskPurpose::Chore);
@@ -216,7 +217,7 @@ pub(crate) const WOULD_GO_BACK: &str = "# Set the image in each older manifest i
 pub(crate) const MAYBE_UNFINISHED: &str = "# **Check that the last upgrade has finished.** kube-proxy is older than the control plane, as after an interrupted `kubeadm upgrade apply`. Unless this shows {to}, first follow the runbook for `--target {to}`.
 kubectl -n kube-system get configmap kubeadm-config -o yaml | sed -n '/kubernetesVersion/p'";
 
-pub(crate) const REFUSES_OLD_KUBELETS: &str = "# Plan again with `--policy kubeadm`, which upgrades old kubelets first. kubeadm {minor} refuses kubelets older than {from}, and this cluster has some by then.";
+pub(crate) const REFUSES_OLD_KUBELETS: &str = "# Plan again with {policy-of-kubeadm}, which upgrades old kubelets first. kubeadm {minor} refuses kubelets older than {from}, and this cluster has some by then.";
 
 pub(crate) const REFUSES_WORKERS: &str = "# kubeadm refuses this `apply` while a worker's kubelet is older than {oldest}: {workers}. Replace or remove these nodes first, and then print the runbook again.";
 
@@ -225,7 +226,7 @@ pub(crate) const REFUSES_SERVERS: &str = "# kubeadm refuses this `apply` while a
 pub(crate) static WORKER: TaskTemplate = command_template(
     Rehearsal,
     NODE_UPGRADES,
-    "# {unless:patch}First switch each node to the Kubernetes {minor} package repository.
+    "# {unless:patch}First switch each node to the Kubernetes {minor} package repository ([how](https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/)).
 ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade node
 kubectl drain {node} --ignore-daemonsets
@@ -251,14 +252,13 @@ kubectl uncordon {node}",
 
 /// The note that a control plane node needs the new minor's package repository for its kubelet ([`KUBELET`]), unless an
 /// earlier step has switched it.
-pub(crate) const NEEDS_REPOSITORY: &str =
-    "#. {unless:patch}Each control plane node must use the Kubernetes {minor} package repository.";
+pub(crate) const NEEDS_REPOSITORY: &str = "#. {unless:patch}Each control plane node must use the Kubernetes {minor} package repository ([how](https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/)).";
 
 /// Upgrades a worker with an operating system whose package manager is not known.
 pub(crate) static WORKER_BY_HAND: TaskTemplate = command_template(
     Shell,
     NODE_UPGRADES,
-    "# {unless:patch}First switch each node to the Kubernetes {minor} package repository.
+    "# {unless:patch}First switch each node to the Kubernetes {minor} package repository ([how](https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/)).
 # Install kubeadm `{version}` on each node.
 # Only when the commands have drained a node and print `Upgrade NODE now`, install kubelet `{version}` on it from a second terminal, and restart the kubelet.
 ssh {node} sudo kubeadm upgrade node
@@ -277,13 +277,14 @@ pub(crate) static JOIN: TaskTemplate = instruction_template(
 {wait}",
 ).that_replaces_nodes_under_new_names();
 
-pub(crate) const IN_PLACE: &str = "#! To upgrade them in place, plan with `--lockstep`.";
+pub(crate) const IN_PLACE: &str = "#! {unless:lockstep}To upgrade them in place, plan with {lockstep}.";
 
 pub(crate) static JOINED: TaskTemplate = instruction_template(
     NODE_UPGRADES,
     "# Print the runbook again to get these commands. An earlier step replaces these nodes, and the new names are not known yet.
 {wait}",
-);
+)
+.that_asks_to_replan();
 
 /// The dry run with which a rollback begins, because kubeadm can otherwise refuse only at the last step. The reasons for a
 /// refusal that it lists are those that kubeadm 1.33 gave on a cluster of 1.34.

@@ -167,6 +167,7 @@ const LOCAL_K3S: PlatformSpec = PlatformSpec {
     habits: LOCAL.habits,
     before_minor: &[k3s::TRAEFIK],
     before_any_host: &[],
+    installs_any_version: false,
     ..k3s::PLAIN
 };
 

@@ -11,6 +11,10 @@ use crate::inventory::version::Minor;
 /// The operating systems that only OpenShift and OKD run. Fedora's is not listed, because other clusters use it too.
 pub(crate) const IMAGES: [&str; 2] = ["Red Hat Enterprise Linux CoreOS", "CentOS Stream CoreOS"];
 
+/// The label of MicroShift's Nodes. They look like those of OpenShift, whose operators and commands MicroShift lacks.
+/// <https://github.com/openshift/microshift/blob/main/pkg/node/kubelet.go>
+pub(crate) const MICROSHIFT: (&str, &str) = ("node.kubernetes.io/instance-type", "rhde");
+
 pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     name: "openshift",
     title: "OpenShift",

@@ -48,4 +48,6 @@ pub(crate) fn is_tke(inventory: &Inventory) -> bool {
 }
 
 /// The check for TKE, which has only even minors. <https://www.tencentcloud.com/document/product/457/47894>
-pub(crate) const TKE_EVEN_MINORS: &str = "# **On TKE, plan with `--lockstep` and an even target**, and leave out the steps to odd minor versions. TKE has only even minor versions, and upgrades a control plane only while all nodes run its version.";
+pub(crate) const TKE_EVEN_MINORS: &str = "# {unless:lockstep}**On TKE, plan with {lockstep} and an even target**, and leave out the steps to odd minor versions.
+# {if:lockstep}**On TKE, plan with an even target**, and leave out the steps to odd minor versions.
+# TKE has only even minor versions, and upgrades a control plane only while all nodes run its version.";

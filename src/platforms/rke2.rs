@@ -2,7 +2,7 @@
 
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source, SourcedHint};
 use super::limits::{PlatformLimits, UPSTREAM_ALIKE};
-use super::row::Tested::Rehearsal;
+use super::row::Tested::{Rehearsal, Shell};
 use super::row::{AFTER_BACKUP, MinorNote, TaskScope, TaskTemplate, command_template};
 use super::spec::{
     LostWhenLagging, NO_HABITS, Offered, PlatformMarker, PlatformSpec, ReleaseNotes, SELF_MANAGED,
@@ -38,6 +38,7 @@ static WITH_CONTROLLER: PlatformSpec = PlatformSpec {
 const PLAIN: PlatformSpec = PlatformSpec {
     name: "rke2",
     title: "RKE2",
+    installs_any_version: true,
     build: Some("+rke2r"),
     markers: &[PlatformMarker::Version("+rke2r")],
     servers_take_pods: true,
@@ -46,12 +47,16 @@ const PLAIN: PlatformSpec = PlatformSpec {
         source: UPGRADES,
         ..NO_HABITS
     },
-    upgraders: &[&NODES],
+    upgraders: &[&NODES, &WINDOWS_NODES],
     server_warning: "#! An upgraded server also upgrades the packaged charts. If one fails, RKE2 may uninstall it, even the CNI, depending on its [`failurePolicy`](https://docs.rke2.io/add-ons/helm).",
     before_minor: &[MinorNote::new(
         37,
         "# **Check the ingress controller.** From 1.37, a server does not start with `ingress-controller: ingress-nginx` as the only value, even if the chart is disabled.
-# Set `traefik`, `none`, or both controllers while you [migrate](https://docs.rke2.io/reference/ingress_migration).",
+# Set `traefik`, `none`, or both controllers while you [migrate](https://docs.rke2.io/reference/ingress_migration). Both work only in 1.37.",
+    ), MinorNote::new(
+        38,
+        "# **Finish the migration to Traefik.** RKE2 1.38 removes ingress-nginx, so [migrate](https://docs.rke2.io/reference/ingress_migration) before that step.
+# A server of 1.38 does not start while `ingress-controller` names `ingress-nginx`, or while the variable `RKE_INGRESS_CONTROLLER` is set: its name is now `RKE2_INGRESS_CONTROLLER`.",
     )],
     before_any_host: &[general::RESTARTS_CONTAINERS],
     release_notes: Some(ReleaseNotes {
@@ -121,6 +126,14 @@ static NODES: NodeUpgrader = NodeUpgrader {
     ..BY_HAND
 };
 
+static WINDOWS_NODES: NodeUpgrader = NodeUpgrader {
+    name: "RKE2 Windows agent",
+    nodes: &[NodeCondition::Windows, NodeCondition::Built("+rke2")],
+    keeps: KeptByUpgrade::Node,
+    upgrade: &WINDOWS_AGENT,
+    ..BY_HAND
+};
+
 const UPGRADES: &str = "https://docs.rke2.io/upgrades/manual";
 
 /// The warning to install the right release, for whichever host comes first. It is a macro because `concat!` takes no
@@ -147,6 +160,7 @@ ssh {node} sudo systemctl restart rke2-server
 {wait} --fail-on-newer"
     ),
 )
+.that_installs_before_commands()
 .with_scope(TaskScope::Hosts)
 .with_precautions(&AFTER_BACKUP);
 
@@ -164,5 +178,17 @@ echo Upgrade {node} now.
 {wait} --fail-on-newer
 kubectl uncordon {node}"
     ),
+)
+.with_scope(TaskScope::DrainedHosts);
+
+static WINDOWS_AGENT: TaskTemplate = command_template(
+    Shell,
+    UPGRADES,
+    "# Only when the commands have drained a node and print `Upgrade NODE now`, upgrade it in PowerShell, as [the manual's tab for Windows agents](https://docs.rke2.io/upgrades/manual) describes.
+# Give `install.ps1` the servers' release of RKE2 {to} with `-Version`, or it installs the `stable` channel, of any minor version.
+kubectl drain {node} --ignore-daemonsets
+echo Upgrade {node} now.
+{wait} --fail-on-newer
+kubectl uncordon {node}",
 )
 .with_scope(TaskScope::DrainedHosts);

@@ -25,6 +25,7 @@
 //! | `{install-kubeadm}`, `{install-kubelet}` | the package command; without a known package manager the line is left out |
 //! | `{region}`, `{talos-from}` | a flag after a blank, or nothing |
 //! | `{preflight}` | the preflight check, if this is the first change of a step that has one, and else the line is left out; a row without this word gets a checkbox above it |
+//! | `{lockstep}`, `{policy-of-kubeadm}` | that flag, and the typed ones that must be left out for it |
 //! | `{others-run}` | the check of the other control-plane hosts, with which every block for one of several begins anyway |
 //! | `{wait}` | `kubectl skew wait` for the node, or else for all that the row moves |
 //!
@@ -49,6 +50,8 @@ pub(crate) struct TaskTemplate {
     pub(crate) procedure: SpecialProcedure,
     /// Whether the operator replaces each node by one with another name.
     pub(crate) renames_nodes: bool,
+    /// Whether an instruction installs the new version before the commands run, as when the binary of k3s is replaced.
+    pub(crate) installs_before_commands: bool,
     /// Whether the task installs nothing, and tells the operator to plan again.
     pub(crate) asks_to_replan: bool,
     /// An extra instruction for a step that takes nodes from below the note's minor to that minor or beyond.
@@ -191,13 +194,14 @@ pub(super) const fn command_template(
         precautions: &NO_PRECAUTIONS,
         procedure: SpecialProcedure::TemplatesOnly,
         renames_nodes: false,
+        installs_before_commands: false,
         asks_to_replan: false,
         if_crossing: None,
     }
 }
 
 pub(super) const fn instruction_template(source_url: &'static str, text: &'static str) -> TaskTemplate {
-    command_template(Tested::Text, source_url, text)
+    command_template(Tested::Text, source_url, text).that_installs_before_commands()
 }
 
 impl TaskTemplate {
@@ -216,6 +220,20 @@ impl TaskTemplate {
     pub(super) const fn that_replaces_nodes_under_new_names(self) -> Self {
         Self {
             renames_nodes: true,
+            ..self
+        }
+    }
+
+    pub(super) const fn that_installs_before_commands(self) -> Self {
+        Self {
+            installs_before_commands: true,
+            ..self
+        }
+    }
+
+    pub(super) const fn that_asks_to_replan(self) -> Self {
+        Self {
+            asks_to_replan: true,
             ..self
         }
     }

@@ -27,6 +27,9 @@ pub(crate) struct PlatformSpec {
     pub(crate) pools: &'static [PoolLabel],
     /// Whether the platform only installs or upgrades clusters, whose skew limits are then those of their distribution.
     pub(crate) only_upgrades: bool,
+    /// Whether the platform's commands install the version that they are given, even on a node that is then newer than the
+    /// kube-apiservers.
+    pub(crate) installs_any_version: bool,
     /// Whether a provider runs the control plane and its etcd.
     pub(crate) is_managed: bool,
     /// Whether a provider runs the control plane and etcd in those of the platform's clusters that have no control-plane
@@ -131,6 +134,13 @@ pub(crate) struct PlatformSpec {
     pub(crate) component_back: &'static TaskTemplate,
 }
 
+impl PlatformSpec {
+    /// Whether a worker that is two or more minors behind its new version is replaced, and not upgraded in place.
+    pub(crate) fn replaces_lagging_workers(&self) -> bool {
+        self.habits.lagging_workers == Some(LostWhenLagging::InPlaceUpgrade)
+    }
+}
+
 impl PartialEq for PlatformSpec {
     fn eq(&self, other: &Self) -> bool {
         self.title == other.title
@@ -147,6 +157,7 @@ pub(super) const SELF_MANAGED: PlatformSpec = PlatformSpec {
     variants: &[],
     pools: &[],
     only_upgrades: false,
+    installs_any_version: false,
     is_managed: false,
     may_be_managed: false,
     workers_have_master_role: false,
@@ -324,15 +335,22 @@ pub(crate) struct UpgradeBehaviour {
     pub(crate) source: &'static str,
 }
 
+impl UpgradeBehaviour {
+    /// Whether the platform's own procedure is to upgrade all nodes after every control plane upgrade.
+    pub(crate) fn is_lockstep_usual(&self) -> bool {
+        self.lockstep != Lockstep::OnRequest
+    }
+}
+
 /// When a plan lets all nodes follow each control plane upgrade.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Lockstep {
     OnRequest,
-    /// By default, all nodes are upgraded after each control plane upgrade, as in the platform's guide. The nodes may stay
-    /// behind, so `--verify` needs them only with `--finish-nodes`.
+    /// By default, all nodes are upgraded after each control plane upgrade, as in the platform's guide. With
+    /// `--lockstep=false` they may stay behind.
     ByDefault,
-    /// By default, all nodes are upgraded after each control plane upgrade. They must reach the target in any case, also for
-    /// `--verify` and with `--lockstep=false`.
+    /// By default, all nodes are upgraded after each control plane upgrade. They must reach the target also with
+    /// `--lockstep=false`.
     Needed,
 }
 

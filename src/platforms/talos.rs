@@ -15,6 +15,7 @@ use super::upgrader::{BY_HAND, KeptByUpgrade, LINUX, NodeUpgrader};
 pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     name: "talos",
     title: "Talos",
+    installs_any_version: true,
     markers: &[PlatformMarker::OsImage("Talos")],
     only_upgrades: true,
     control_plane: &UPGRADE,
@@ -100,12 +101,14 @@ static APPLIES_MANIFESTS: Precautions = Precautions {
     ..AFTER_BACKUP
 };
 
+/// Only this command lets talosctl check the workers' kubelets for removed flags and gates: [`UPGRADE`] leaves the workers
+/// out, and [`ALL_KUBELETS`] starts from the new version. See `pkg/cluster/kubernetes/talos_managed.go`.
 static DRY_RUN: TaskTemplate = command_template(
     Shell,
     UPGRADES,
     "# **Check what talosctl will overwrite.**
 # This upgrades nothing. If it shows changes other than versions, update the machine configuration first.
-talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false --dry-run",
+talosctl --nodes {address} upgrade-k8s{talos-from} --to {version}{unless:talos-kubelets-follow| --upgrade-kubelet=false} --dry-run",
 )
 .marked_as_dry_run_or_diff();
 

@@ -8,7 +8,7 @@ use super::{Style, sentences};
 use crate::platforms::{self, LIMITS, LimitRow, ServerMinors};
 use crate::policy::rules::{self, Rule};
 use crate::report::{FindingRow, Judgement, Report};
-use crate::risks::{CHECKS, RiskCheck};
+use crate::risks::{CHECKS, PreflightStop, RiskCheck};
 
 /// The width of a label such as "why" or "fix", with its padding, in terminal columns.
 const LABEL: usize = 10;
@@ -274,19 +274,30 @@ pub(crate) fn write_risk_explanation(
 ) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
     writeln!(out, "{}  risk\n", theme.colorize(check.key, Paint::Strong))?;
-    let gate = "A risk changes neither the plan nor the verdict. With --fail-on-risk the exit code is 2, unless a \
-                waiver has its key.";
+    let preflight = match PreflightStop::of_key(check.key) {
+        PreflightStop::Always => "It stops --preflight in any step.",
+        PreflightStop::AnyUpgrade | PreflightStop::OwnUpgrade => {
+            "It stops --preflight for the control plane upgrade whose step it concerns, unless that is under way."
+        }
+        PreflightStop::Never => check
+            .preflight_exception()
+            .unwrap_or("It does not stop --preflight."),
+    };
+    let gate = format!(
+        "A risk changes neither the plan nor the verdict. {preflight} With --fail-on-risk the exit code is 2. A waiver \
+         with its key lets it pass."
+    );
     let risks = judgement.map_or_default(Judgement::risks);
     for (label, text) in [
         ("checks", check.what),
         ("why", check.why),
         ("fix", sentences::risk::general_remedy_for_risk_kind(check, risks)),
-        ("gate", gate),
+        ("gate", &gate),
     ] {
         write_labelled_line(theme, label, text, out)?;
     }
-    let mut sources = (check.sources)();
-    sources.dedup_by_key(|source| source.url);
+    let (mut sources, mut seen) = ((check.sources)(), std::collections::BTreeSet::new());
+    sources.retain(|source| seen.insert(source.url));
     for source in sources {
         writeln!(out, "{:LABEL$}{} (read {})", "source", source.url, source.date)?;
     }

@@ -111,7 +111,11 @@ pub(crate) fn wait_progress_line(
             advice_if_no_pods_are_listed(progress)
         ),
         MissingDataReason::Unread(reason) => {
-            advice_to_add_version_json(reason, mode, platform).unwrap_or_else(|| gap_reason(reason))
+            let text = advice_to_add_version_json(reason, mode, platform).unwrap_or_else(|| gap_reason(reason));
+            match reason {
+                GapReason::OlderHosts { .. } => text + super::sentences::EXCLUDE_UPGRADED_HOSTS,
+                _ => text,
+            }
         }
         MissingDataReason::Controllers(unchecked) => risk::what_was_not_checked_and_why(unchecked),
         MissingDataReason::Fewer {
@@ -308,6 +312,7 @@ fn why_object_is_not_running(matched: &AwaitedObject, down: &DownReason) -> Stri
         DownReason::Container(container) => {
             format!("{} {}", container.pod, container_problem_text(container))
         }
+        DownReason::NoVote(node) => format!("etcd on {node} has no vote"),
         DownReason::Controller(name) => format!("controller {name} does not run"),
         DownReason::Missing(node, own) if *node == matched.name => {
             format!("{} on {node}", missing_components_phrase(own))
@@ -352,7 +357,7 @@ pub(crate) fn alarms_for_lasting_problems(
                         .as_ref()
                         .is_some_and(|node| wait.is_joining_or_being_replaced(node))
             }
-            DownReason::Missing(..) | DownReason::Controller(_) => false,
+            DownReason::Missing(..) | DownReason::Controller(_) | DownReason::NoVote(_) => false,
         };
         Some((down, may_pass))
     });
@@ -397,6 +402,13 @@ fn alarm_key_and_message(
             format!(
                 "node {node} is NotReady{}; see: {}",
                 way_out(node),
+                describe_node_command(node, kubectl_flags)
+            ),
+        ),
+        DownReason::NoVote(node) => (
+            format!("node/{node} EtcdIsVoter"),
+            format!(
+                "etcd on {node} has no vote; unless it is just restarting, see the condition EtcdIsVoter: {}",
                 describe_node_command(node, kubectl_flags)
             ),
         ),

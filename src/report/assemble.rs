@@ -42,6 +42,7 @@ pub struct ReportParts<'a> {
     /// Whether the gate fails if the target is more than one control plane upgrade away (`--fail-on-skip`).
     pub fail_on_skip: bool,
     pub expects: ExpectedProgress,
+    pub choices: crate::hints::TypedChoices,
     pub accepted: Vec<Accepted>,
     pub source: Source,
     pub assumed: Vec<Assumed>,
@@ -99,6 +100,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         waiver_index: assessment.accepted.index,
         shared_waivers: None,
         expects: parts.expects,
+        choices: parts.choices,
     })
 }
 
@@ -198,6 +200,7 @@ fn instance_row(instance: &Instance) -> InstanceRow {
         minor: instance.version.as_ref().map(Version::minor),
         emulated_minor: instance.emulated,
         from: instance.from.name(),
+        source: instance.from,
         image: instance.image.clone(),
         judged: instance.judged,
     }

@@ -5,9 +5,6 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Version;
 use crate::inventory::{InstanceSource, Inventory};
 
-/// The value of [`InstanceRow::from`] for a k0s controller whose version was read from its `ControlNode` object.
-const CONTROL_NODE: &str = "controlNode";
-
 /// Adds the k0s controllers to the report's control plane instances. One that is already listed as a kube-apiserver is
 /// marked as read from its `ControlNode`; any other is added as not checked. The latter are only in the report, so that
 /// no skew rule or plan step mistakes a removed controller for a running one.
@@ -22,8 +19,9 @@ pub(super) fn with_k0s_controller_rows(
             let is_own =
                 |row: &&mut InstanceRow| row.name == controller.name && row.version == controller.version;
             for row in rows.iter_mut().filter(is_own) {
-                if row.from == InstanceSource::ServerNode.name() {
-                    row.from = CONTROL_NODE;
+                if row.source == InstanceSource::ServerNode {
+                    (row.from, row.source) =
+                        (InstanceSource::ControlNode.name(), InstanceSource::ControlNode);
                 }
             }
         } else if controllers.len() > 1 || version.is_some() {
@@ -34,7 +32,8 @@ pub(super) fn with_k0s_controller_rows(
                 version: controller.version.clone(),
                 minor: version.as_ref().map(Version::minor),
                 emulated_minor: None,
-                from: CONTROL_NODE,
+                from: InstanceSource::ControlNode.name(),
+                source: InstanceSource::ControlNode,
                 image: None,
                 judged: false,
             });

@@ -2,12 +2,12 @@
 
 use super::judgement::{ExpectedProgress, Judgement, UpgradeOutcome};
 use super::model::{FindingRow, Report};
+use crate::advice::OldKubelets;
 use crate::inventory::gap::Gap;
 use crate::plan::rest::TargetProgress;
 use crate::plan::steps::{Reason, Step};
 use crate::policy::evidence::{Evidence, Path};
 use crate::policy::gate::Gate;
-use crate::policy::rules::Rule;
 use crate::policy::verdict::Severity;
 use crate::risks::{Risk, Unchecked};
 
@@ -16,9 +16,10 @@ pub(crate) enum GateFailureCause<'a> {
     Finding(&'a FindingRow),
     Gap(&'a Gap),
     Risk(&'a Risk),
-    /// `--preflight` has found a step that must come before the control plane upgrade, which would otherwise break this
-    /// rule. No finding says so, because nothing would be too far behind the kube-apiserver.
-    StepFirst(&'a Step, &'static Rule),
+    /// `--preflight` has found a step that the plan has before the control plane upgrade, and that no blocker stands for.
+    StepFirst(&'a Step),
+    /// `--preflight` has found that kubeadm would refuse the control plane upgrade.
+    Refused(&'a OldKubelets),
     /// `--verify` has found a component that has not reached the target version.
     Left(&'a TargetProgress),
     /// `--verify` cannot confirm that the target is reached, because the patch version of a component is unknown.
@@ -44,6 +45,15 @@ pub(crate) enum PreflightAnswer {
     Stop,
 }
 
+impl PreflightAnswer {
+    pub(crate) const fn word(self) -> &'static str {
+        match self {
+            Self::Go => "GO",
+            Self::Stop => "STOP",
+        }
+    }
+}
+
 impl<'a> GateFailureCause<'a> {
     /// The key of the finding, risk or rule. Other causes have none: an unfinished upgrade is `not-done`, and missing data is
     /// `not-assessed`.
@@ -53,7 +63,11 @@ impl<'a> GateFailureCause<'a> {
             Self::Left(_) | Self::AllLeaving => "not-done",
             Self::Gap(_) | Self::UnknownPatch(_) | Self::Drains(_) => "not-assessed",
             Self::Risk(risk) => risk.key(),
-            Self::StepFirst(_, rule) => rule.key(),
+            Self::Refused(_) => "step-refused",
+            Self::StepFirst(step) => match step.reason {
+                Reason::BeforeHop { rule, .. } | Reason::MendToday { rule } => rule.key(),
+                _ => "not-done",
+            },
         }
     }
 }
@@ -81,7 +95,7 @@ impl Report {
 
 impl Judgement {
     /// Why the gate fails, in this order: components that have not reached the target, findings, a step that must come
-    /// first, missing data, and risks. Empty if it passes.
+    /// first or is refused, missing data, and risks. Empty if it passes.
     pub(crate) fn gate_failure_causes(&self) -> impl Iterator<Item = GateFailureCause<'_>> {
         let verifies = self.expects == ExpectedProgress::AtTarget;
         let rest = self.rest.as_ref().filter(|_| verifies);
@@ -102,36 +116,12 @@ impl Judgement {
         (left.map(GateFailureCause::Left).into_iter())
             .chain(are_all_leaving.then_some(GateFailureCause::AllLeaving))
             .chain(findings.map(GateFailureCause::Finding))
-            .chain(self.step_that_stops_preflight())
+            .chain(self.step_that_stops_preflight().map(GateFailureCause::StepFirst))
+            .chain(self.refusal_that_stops_preflight().map(GateFailureCause::Refused))
             .chain(gaps.map(GateFailureCause::Gap))
             .chain(unknown.map(GateFailureCause::UnknownPatch))
             .chain(risks.map(GateFailureCause::Risk))
             .chain(self.skipped_checks_failing_gate().map(GateFailureCause::Drains))
-    }
-
-    /// The steps of the plan before its first control plane upgrade, and that upgrade. `None` if the plan has none.
-    pub(crate) fn steps_before_first_upgrade(&self) -> Option<(&[Step], &Step)> {
-        let steps = &self.plan_including_patch_steps()?.steps;
-        let first = steps.iter().position(|step| step.kind.moves_apiservers())?;
-        Some((&steps[..first], &steps[first]))
-    }
-
-    /// The first step that the next control plane upgrade needs, as a cause for `--preflight` to fail. A step that
-    /// resolves a blocker is left to that finding, which a waiver may accept.
-    fn step_that_stops_preflight(&self) -> Option<GateFailureCause<'_>> {
-        let (earlier, upgrade) = self
-            .steps_before_first_upgrade()
-            .filter(|_| self.asks_preflight)?;
-        let resolves_blocker = |step: &Step| {
-            (self.findings.iter())
-                .any(|it| it.severity == Severity::Blocker && it.steps.contains(&step.number))
-        };
-        earlier.iter().find_map(|step| match step.reason {
-            Reason::BeforeHop { rule, hop, .. } if hop == upgrade.to && !resolves_blocker(step) => {
-                Some(GateFailureCause::StepFirst(step, rule))
-            }
-            _ => None,
-        })
     }
 
     /// Whether the gate fails because the check in `unchecked` was not made.
@@ -186,7 +176,7 @@ impl Judgement {
     /// Whether `--fail-on-risk` is among the reasons why the gate fails.
     pub(crate) fn gate_fails_by_fail_on_risk_flag(&self) -> bool {
         self.gate_failure_causes().any(|cause| match cause {
-            GateFailureCause::Risk(risk) => !(self.asks_preflight && risk.fails_preflight_check()),
+            GateFailureCause::Risk(risk) => !(self.asks_preflight && risk.stops_preflight),
             _ => matches!(cause, GateFailureCause::Drains(_)),
         })
     }

@@ -61,6 +61,8 @@ impl PartialEq for ReadAt {
 pub struct Judgement {
     pub(crate) report: Report,
     pub(crate) plan_facts: PlanFacts,
+    /// Whether the platform's default plan upgrades all nodes after every control plane upgrade.
+    pub(crate) is_lockstep_usual: bool,
     pub(crate) good_until: SupportedControlPlaneMinors,
     /// The plan followed by the steps that install a patch version; `None` if there are no such steps.
     pub(crate) patched: Option<Plan>,
@@ -79,6 +81,8 @@ pub struct Judgement {
     pub(crate) asks_for_drains: bool,
     /// Whether `--preflight` was given with the target of an upgrade.
     pub(crate) asks_preflight: bool,
+    /// The last day of the waiver that STOP prints: a week from today. `None` if it prints none.
+    pub(crate) waiver_date: Option<jiff::civil::Date>,
     /// Whether a node was read from a row of a printed table, and not from a Node object.
     pub(crate) has_table_rows: bool,
     /// Whether a dump has the pods of OpenShift's control plane, and not the ClusterOperators with their versions.

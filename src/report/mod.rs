@@ -13,6 +13,7 @@ mod model;
 mod narrow;
 mod objections;
 mod rows;
+mod step_first;
 mod waivers;
 
 pub use crate::collect::location::Location;

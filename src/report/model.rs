@@ -65,6 +65,7 @@ pub struct Report {
     pub(crate) waiver_index: WaiverIndex,
     pub(crate) shared_waivers: Option<super::waivers::SharedWaivers>,
     pub(crate) expects: super::ExpectedProgress,
+    pub(crate) choices: crate::hints::TypedChoices,
 }
 
 /// The nodes and control plane components that break the skew policy now, before any upgrade: those that a warning or a
@@ -243,8 +244,22 @@ pub struct InstanceRow {
     pub emulated_minor: Option<Minor>,
     /// Where the instance's version was read from, such as `version` (the `/version` endpoint), `pod` or `serverNode`.
     pub from: &'static str,
+    /// The source whose name is `from`.
+    pub(crate) source: crate::inventory::InstanceSource,
     pub image: Option<String>,
     pub judged: bool,
+}
+
+impl InstanceRow {
+    /// Whether the template of a DaemonSet stands in for the instance's pods.
+    pub(crate) fn is_template(&self) -> bool {
+        self.source == crate::inventory::InstanceSource::Template
+    }
+
+    /// Whether the instance is a k0s controller. Most have no Node object, so the table of nodes does not show them.
+    pub(crate) fn is_k0s_controller(&self) -> bool {
+        self.source == crate::inventory::InstanceSource::ControlNode
+    }
 }
 
 /// A version as reported, and its minor if it could be parsed.

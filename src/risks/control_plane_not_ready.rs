@@ -10,13 +10,14 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
            running and ready. On kubeadm and Talos also: a control plane node has no pod of a component, although another \
            one has, or it has the other two. On kubeadm, also under Cluster API, and on RKE2: a node that should have an \
            etcd pod has none, although another one has. An incomplete list of pods is not used for \
-           either. Of etcd, only its static pods count here, and not its version or its quorum. On k0s also: the Lease of a controller \
+           either. Of etcd, only its static pods count here, and on k3s and RKE2 the Node condition EtcdIsVoter=False, \
+           but not its version or its quorum. A pod that is replaced, or whose worker is leaving, need not run. On k0s also: the Lease of a controller \
            is released or stale.",
     why: "An upgrade restarts the control plane node by node, and needs the other nodes to serve meanwhile. kubeadm \
           refuses to start while a control plane node is NotReady. A static pod with a broken manifest does not fail: it \
           disappears.",
     remedy: "Repair the node or the component before the next step.",
-    sources: || vec![SOURCE, CONTROLLERS],
+    sources: || vec![SOURCE, CONTROLLERS, VOTES],
     find: find_not_ready_control_plane,
 };
 
@@ -28,6 +29,12 @@ const SOURCE: Source = Source {
 const CONTROLLERS: Source = Source {
     url: "https://github.com/k0sproject/k0s/blob/main/docs/remove_controller.md",
     date: "2026-12-28",
+};
+
+/// The leader of etcd sets `EtcdIsVoter` to False for a member that does not answer, is only a learner, or has left.
+const VOTES: Source = Source {
+    url: "https://github.com/k3s-io/k3s/blob/main/pkg/etcd/etcd.go",
+    date: "2027-01-09",
 };
 
 fn find_not_ready_control_plane(context: &RiskContext<'_>, found: &mut RiskCollector) {
@@ -62,15 +69,25 @@ fn find_not_ready_control_plane(context: &RiskContext<'_>, found: &mut RiskColle
         add(Evidence::Missing(missing.clone()), missing.source, Some(node));
     }
     let components = inventory.instances.iter();
-    let components =
-        components.filter_map(|it| Some((it.component.name(), &it.node, runs.why_instance_is_down(it)?)));
+    let components = components.filter_map(|it| {
+        Some((
+            it.component.name(),
+            it.node.as_ref(),
+            runs.why_instance_is_down(it)?,
+        ))
+    });
     let members = runs
         .down_etcd_members()
-        .map(|(it, down)| ("etcd", &it.node, down));
+        .into_iter()
+        .map(|(_, node, down)| ("etcd", node, down));
     for (name, node, down) in components.chain(members) {
-        let node = node.as_deref().and_then(|name| inventory.node(name));
+        let node = node.and_then(|name| inventory.node(name));
         let container = match down {
             DownReason::Container(container) => Some(container),
+            DownReason::NoVote(_) => {
+                add(Evidence::EtcdWithoutVote, VOTES, node);
+                continue;
+            }
             _ if node.is_some_and(is_dead_server) => continue,
             _ => None,
         };

@@ -35,22 +35,6 @@ fn find_kube_proxy_problems(context: &RiskContext<'_>, found: &mut RiskCollector
             found.add_risk(Evidence::NoKubeProxy, SOURCE, Some(node), None);
         }
     }
-    // The template of a DaemonSet stands for its unread pods, and has no node.
-    let nodeless = context
-        .inventory
-        .stray_proxies
-        .iter()
-        .filter(|it| it.node.is_none() && context.verifies);
-    for down in nodeless.filter_map(|it| runs.why_proxy_is_down(it)) {
-        if let DownReason::Container(first) = down {
-            let evidence = Evidence::KubeProxy {
-                first,
-                reasons: Vec::new(),
-                of: 0,
-            };
-            found.add_risk(evidence, SOURCE, None, None);
-        }
-    }
     let has_one = |node: &Node| !node.proxies.is_empty() || runs.why_down_if_only_proxy_ended(node).is_some();
     let nodes = context
         .inventory

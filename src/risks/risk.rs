@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use foldhash::HashMap;
 
 use crate::advice::{Advice, EtcdPatchBy};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::extras::BudgetOperator;
 use crate::inventory::health::{UnhealthyContainer, UnhealthyOperator};
@@ -37,6 +38,49 @@ impl RiskCheck {
     /// Whether this check needs `--check-drains`.
     pub(crate) fn is_about_drains(&self) -> bool {
         self.key == super::disruption_budget::CHECK.key
+    }
+
+    /// The sentence for `explain` on the cases that [`Risk::preflight_stop`] adds for this key.
+    pub(crate) fn preflight_exception(&self) -> Option<&'static str> {
+        if self.key == super::node_not_ready::CHECK.key {
+            Some(
+                "It stops --preflight only if no node is Ready, or the platform refuses the upgrade, unless that is under way.",
+            )
+        } else {
+            (self.key == super::node_unmanaged::CHECK.key).then_some(
+                "It stops --preflight only for a control plane node, unless the upgrade is under way.",
+            )
+        }
+    }
+}
+
+/// When a risk stops `--preflight`, unless a waiver accepts it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum PreflightStop {
+    /// The control plane is unhealthy, which stops even an upgrade that is under way.
+    Always,
+    /// Any upgrade that has not begun.
+    AnyUpgrade,
+    /// The upgrade whose step it concerns, if that has not begun.
+    OwnUpgrade,
+    /// The risk only delays a step, or is cured after it.
+    Never,
+}
+
+impl PreflightStop {
+    /// What holds for all risks with this key. [`Risk::preflight_stop`] adds single cases of `node/not-ready` and
+    /// `node/unmanaged`.
+    pub(crate) fn of_key(key: &str) -> Self {
+        if [&super::control_plane_not_ready::CHECK, &super::operator::CHECK]
+            .iter()
+            .any(|it| it.key == key)
+        {
+            Self::Always
+        } else if key.starts_with("control-plane/") || key.starts_with("node-image/") {
+            Self::OwnUpgrade
+        } else {
+            Self::Never
+        }
     }
 }
 
@@ -134,6 +178,8 @@ pub(crate) enum Evidence {
     ControlPlaneNodeNotReady,
     /// The Lease of a k0s controller is released or stale.
     ControllerDown,
+    /// k3s or RKE2 reports that the member of etcd on these nodes has no vote.
+    EtcdWithoutVote,
     Missing(MissingStaticPods),
     /// A control plane component or a member of etcd does not run. Without `container`, the pod is on a worker that is
     /// NotReady.
@@ -229,6 +275,8 @@ pub struct Risk {
     pub(super) citations: Vec<String>,
     pub(super) is_accepted: bool,
     pub(super) fails_gate: bool,
+    /// Whether `--preflight` stops for this risk now, unless a waiver accepts it.
+    pub(crate) stops_preflight: bool,
 }
 
 impl Risk {
@@ -261,7 +309,7 @@ impl Risk {
         self.is_accepted
     }
 
-    /// Whether this risk fails the gate, which needs `--fail-on-risk` or, for an unhealthy control plane, `--preflight`.
+    /// Whether this risk fails the gate, which needs `--fail-on-risk`, or `--preflight` for a risk that stops the upgrade.
     pub fn fails_gate(&self) -> bool {
         self.fails_gate
     }
@@ -276,10 +324,27 @@ impl Risk {
         self.key == super::node_kube_proxy::CHECK.key
     }
 
-    /// Whether `--preflight` fails on this risk: an unhealthy control plane or OpenShift ClusterOperator. Other risks do
-    /// not count, because an operator who follows their remedy can still have them when the upgrade starts.
-    pub(crate) fn fails_preflight_check(&self) -> bool {
-        self.is_control_plane_down() || self.key == super::operator::CHECK.key
+    pub(crate) fn preflight_stop(&self) -> PreflightStop {
+        match self.evidence {
+            Evidence::NotReady(NotReady::All) => PreflightStop::AnyUpgrade,
+            // The platform refuses the step.
+            Evidence::NotReady(NotReady::RefusedBy(_)) | Evidence::Unmanaged { .. } => {
+                PreflightStop::OwnUpgrade
+            }
+            _ => PreflightStop::of_key(self.key),
+        }
+    }
+
+    /// Whether the risk has a remedy after which the cluster looks the same, such as a flag of kubeadm or a boot option.
+    pub(crate) fn has_traceless_remedy(&self) -> bool {
+        match self.evidence {
+            Evidence::KubeadmEtcd { patch, .. } => {
+                matches!(patch, EtcdPatchBy::TagBefore(_) | EtcdPatchBy::TagInStep)
+            }
+            Evidence::CgroupV1 { sign, .. } => sign != CgroupEvidence::Label,
+            Evidence::EtcdImageVolume { .. } => true,
+            _ => false,
+        }
     }
 
     /// Whether this risk is a state that is normal for a short time, and so counts only with `--verify`.
@@ -362,6 +427,22 @@ pub(crate) enum UnplannedUpgrade<'a> {
 }
 
 impl<'a> RiskContext<'a> {
+    /// Whether `--preflight` stops the next control plane upgrade for this risk. An upgrade that is under way is safer to
+    /// finish. Without a plan, no risk has a step, so each may concern that upgrade.
+    pub(super) fn stops_next_upgrade(&self, risk: &Risk) -> bool {
+        let next = self.steps.iter().find(|step| step.kind.moves_apiservers());
+        match risk.preflight_stop() {
+            PreflightStop::Always => true,
+            PreflightStop::Never => false,
+            _ if Apiservers::of(self.inventory).is_some_and(|it| it.lo < it.hi) => false,
+            PreflightStop::AnyUpgrade => true,
+            PreflightStop::OwnUpgrade => match next {
+                Some(step) => risk.steps.contains(&step.number),
+                None => self.unplanned.is_some() && self.target.is_some(),
+            },
+        }
+    }
+
     /// The nodes that are not virtual.
     pub(super) fn non_virtual_nodes(&self) -> impl Iterator<Item = &'a Node> + use<'a> {
         let nodes = self.inventory.nodes.iter();
@@ -552,6 +633,7 @@ impl RiskCollector {
             citations: places.sources.into_iter().map(str::to_owned).collect(),
             is_accepted: false,
             fails_gate: false,
+            stops_preflight: false,
         })
     }
 }

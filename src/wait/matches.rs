@@ -361,13 +361,11 @@ impl ConditionMatcher<'_> {
         }
         if self.condition.subject == ConditionSubject::ControlPlane {
             // The version of etcd is not judged, so a member is a match only while it does not run.
-            let members = self
-                .runs
-                .down_etcd_members()
-                .filter(|(it, _)| is_on_selected_node(&it.node));
-            matches.extend(members.map(|(member, down)| AwaitedObject {
-                name: member.pod.clone(),
-                node: member.node.clone(),
+            let members = self.runs.down_etcd_members().into_iter();
+            let members = members.filter(|(_, node, _)| is_on_selected_node(&node.cloned()));
+            matches.extend(members.map(|(name, node, down)| AwaitedObject {
+                name: name.clone(),
+                node: node.cloned(),
                 state: AwaitedState::Stopped("etcd"),
                 down: Some(down),
                 is_past_awaited_version: false,

@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 
 use super::condition::{Condition, ConditionSubject, matches_name_pattern};
 use super::matches::{AwaitedObject, AwaitedState, ConditionMatcher, runs_apiserver};
-use crate::inventory::component::{Component, DaemonSetOutsideKubeSystem};
+use crate::inventory::component::Component;
 use crate::inventory::gap::{ApiserverCountSource, Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::inventory::runs::ClusterHealth;
 use crate::inventory::selector::{NodeSelector, full_node_name, pool_name_for_unpooled_nodes};
-use crate::inventory::{Instance, Inventory, Node, ProxyUpgradeUnit, unlisted};
+use crate::inventory::{Instance, Inventory, Node, unlisted};
 use crate::risks::Unchecked;
 
 /// The cluster as it was read at one moment of the wait.
@@ -248,19 +248,14 @@ fn could_gap_hide_awaited_object(gap: &Gap, condition: &Condition, current_clust
 
 /// Whether a failed read of DaemonSets outside kube-system, or of their pods, could hide a pod that the condition waits
 /// for, so that the wait must go on. A read that a report can do without holds the wait only if the condition has matched
-/// nothing else (`objects_found` is empty), if such a DaemonSet has been seen, or if a node lacks the awaited kube-proxy.
+/// nothing else (`objects_found` is empty), or if a node lacks the awaited kube-proxy.
 fn could_gap_hide_awaited_daemon_set(
     missing_data: &Gap,
     failed_read: &ReadGap,
     matcher: &ConditionMatcher<'_>,
     objects_found: &[AwaitedObject],
 ) -> bool {
-    let ConditionMatcher {
-        condition,
-        start,
-        now,
-        ..
-    } = *matcher;
+    let ConditionMatcher { condition, now, .. } = *matcher;
     let unread = failed_read.daemon_set_with_unread_pods();
     let may_run = |component| unread.is_none_or(|it| it.runs(component));
     let is_about = match &condition.subject {
@@ -276,35 +271,9 @@ fn could_gap_hide_awaited_daemon_set(
     if !is_about || now.hosted.is_some() {
         return false;
     }
-    let is_harmless = now.harmless_gaps.contains(missing_data);
-    missing_data.required && !is_harmless
-        || objects_found.is_empty()
-        || match unread {
-            // A template that counts does not show on which nodes its pods run.
-            Some(own) => {
-                !condition.node_selectors.is_empty()
-                    && has_daemon_set_outside_kube_system(now, |it| it.name == own.name)
-            }
-            None => {
-                has_daemon_set_outside_kube_system(start, |_| true)
-                    || !is_harmless && matcher.awaits_kube_proxy_on_node_without_one()
-            }
-        }
-}
-
-/// Whether a kube-proxy or a control plane instance belongs to a DaemonSet outside kube-system that `is_wanted` accepts.
-fn has_daemon_set_outside_kube_system(
-    inventory: &Inventory,
-    is_wanted: impl Fn(&DaemonSetOutsideKubeSystem) -> bool,
-) -> bool {
-    let proxies = inventory.nodes.iter().flat_map(|node| &node.proxies);
-    let mut proxies = proxies.chain(&inventory.stray_proxies);
-    let mut managers = inventory
-        .instances
-        .iter()
-        .filter_map(|it| inventory.details.daemon_set_outside_kube_system(it));
-    managers.any(&is_wanted)
-        || proxies.any(|it| matches!(&it.unit, ProxyUpgradeUnit::Outside(own) if is_wanted(own)))
+    objects_found.is_empty()
+        || !now.harmless_gaps.contains(missing_data)
+            && (missing_data.required || matcher.awaits_kube_proxy_on_node_without_one())
 }
 
 fn could_gap_hide_control_plane_instance(

@@ -39,7 +39,9 @@ fn every_json_field_is_there_with_its_type() {
     let gone: Vec<&String> = old.difference(&new).filter(|path| !is_wording(path)).collect();
     assert!(gone.is_empty(), "{gone:#?}");
     assert_eq!(now["gateCauses"], before["gateCauses"]);
-    assert_eq!(now["plan"]["nodeRolls"], before["plan"]["nodeRolls"]);
+    let rolls = |report: &Value| report["plan"]["nodeRolls"].as_u64().unwrap();
+    // The worker that is too old for an upgrade in place is not replaced before the first control plane upgrade.
+    assert_eq!(rolls(&now), rolls(&before) - 1);
 }
 
 #[test]

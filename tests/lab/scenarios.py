@@ -45,6 +45,9 @@ def two_minors(cluster: Cluster, processes: Processes, operator: Operator) -> No
     expect(len(gates) == 2, f"each minor version needs a gate: {gates}")
     early = attempt("bash", "-c", gates[1].removesuffix(" &&"))
     expect(early.returncode == 2, f"the second gate passes before the first step:\n{early.stdout}{early.stderr}")
+    last = [block for block in blocks if "kubectl drain" in block.commands][-1]
+    early = attempt("bash", "-c", f"PATCH_1_34=0\n{last.commands}")
+    expect(early.returncode == 2, f"the last block for nodes starts before the first step:\n{early.stderr}")
     for block in blocks:
         if any(it.program == "kubelet" and it.release != cluster.releases["1.34"] for it in processes.now()):
             expect_not_done(last_check(blocks))
@@ -57,18 +60,29 @@ def two_minors(cluster: Cluster, processes: Processes, operator: Operator) -> No
     expect_done(last_check(blocks))
 
 
+def accept_risk_of_etcd(cluster: Cluster) -> Path:
+    """Saves the waiver that STOP prints. Here, every tag of etcd holds the same program."""
+    stop = attempt("kubectl", "skew", "--target", "1.34", "--preflight")
+    waivers = re.findall(r"^- \{key: control-plane/etcd-patch.*$", stop.stdout, re.M)
+    expect(stop.returncode == 2 and waivers, f"the preflight check prints no waiver for etcd:\n{stop.stdout}")
+    file = cluster.logs.resolve() / "waivers.yaml"
+    file.write_text(waivers[0])
+    return file
+
+
 def three_control_planes(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     """No block starts while a host is not serving again, or has the restart of its control plane still ahead."""
     cluster.start("1.33", control_planes=3, workers=1)
     processes.expect_all_at("1.33")
+    flags = ("--target", "1.34", "--accept", str(accept_risk_of_etcd(cluster)))
 
     def blocks() -> Iterator[Block]:
         """The runbook is printed again when the first host is done, and the new one has the rest."""
-        for block in operator.runbook("--target", "1.34", "--finish-nodes"):
+        for block in operator.runbook(*flags):
             yield block
             if "kubeadm upgrade apply" in block.commands:
                 break
-        yield from operator.runbook("--target", "1.34", "--finish-nodes")
+        yield from operator.runbook(*flags)
 
     tried = False
     for block in blocks():
@@ -88,7 +102,8 @@ def three_control_planes(cluster: Cluster, processes: Processes, operator: Opera
 
 
 def do_while_cp_3_is_down(block: Block, processes: Processes, operator: Operator) -> None:
-    """The block for the kubelet of cp-2 changes nothing until cp-3 is Ready again, and then goes on by itself."""
+    """The block for the kubelet of cp-2 stops at its wait for the kube-apiservers. If cp-3 goes down only after that
+    wait, the rest changes nothing until cp-3 is Ready again, and then goes on by itself."""
 
     def state() -> tuple[object, ...]:
         running = {it for it in processes.now() if it.host == "cp-2" and it.program not in MANAGERS}
@@ -98,7 +113,10 @@ def do_while_cp_3_is_down(block: Block, processes: Processes, operator: Operator
     say("stopping the kubelet of cp-3")
     on("cp-3", "systemctl stop kubelet")
     until(lambda: "NotReady" in attempt("kubectl", "get", "node", "cp-3").stdout, "cp-3 is NotReady")
-    before, shell = state(), operator.begin(block)
+    before, code = state(), operator.begin(block).wait(120)
+    expect(code == 2 and "cp-3, which is NotReady" in operator.output(), f"it did not stop:\n{operator.output()}")
+    block = block._replace(commands=re.sub(r".*wait kube-apiserver=.*\n", "", block.commands))
+    shell = operator.begin(block)
     until(lambda: "cp-3 is NotReady" in operator.output() or shell.poll() is not None, "the block names cp-3")
     time.sleep(20)
     # On a slow machine a later command may have changed nothing yet, so see which command runs.
@@ -144,7 +162,7 @@ def interrupted_apply(cluster: Cluster, processes: Processes, operator: Operator
     processes.expect_all_at("1.34", ("kube-apiserver", *MANAGERS, "kube-proxy"))
     config = run("kubectl", "--namespace", "kube-system", "get", "configmap", "kubeadm-config", "--output", "yaml")
     expect("kubernetesVersion: v1.34." in config, "kubeadm has not recorded the upgrade")
-    expect_done("kubectl skew --target 1.34 --verify", "DONE for the control plane")
+    expect_done(f"kubectl skew --target 1.34 --verify {WITHOUT_NODES}", "DONE for the control plane")
 
 
 def resumed(cluster: Cluster, processes: Processes, operator: Operator) -> None:

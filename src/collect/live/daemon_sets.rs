@@ -13,7 +13,6 @@ use super::reader::ClusterReader;
 use super::selection::PodQuery;
 use crate::collect::wire::daemon_set::DaemonSetWithSelector;
 use crate::collect::wire::{DecodedPod, json, proto};
-use crate::inventory::daemon_set::Rollout;
 use crate::inventory::observed::{Listing, Observed, ObservedPod, Owner};
 use crate::inventory::read_gap::{ReadGap, Resource};
 
@@ -89,10 +88,12 @@ impl ClusterReader<'_> {
         };
         let read = read_list(&self.requests, &spec, &self.pods_seen).await;
         let (pods, gap) = if let Some(fault) = &read.fault {
-            let gap = (daemon_set.rollout != Rollout::Empty).then(|| ReadGap::DaemonSetPods {
-                daemon_set: daemon_set.clone(),
-                fault: fault.into(),
-            });
+            let gap = daemon_set
+                .may_have_pod_with_version()
+                .then(|| ReadGap::DaemonSetPods {
+                    daemon_set: daemon_set.clone(),
+                    fault: fault.into(),
+                });
             (Vec::new(), gap)
         } else {
             let gap = (!read.broken.is_empty()).then(|| ReadGap::Unreadable {

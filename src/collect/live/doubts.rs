@@ -4,9 +4,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::inventory::daemon_set::read_gaps_that_affect_report;
 use crate::inventory::observed::Observed;
-use crate::inventory::read_gap::{ReadFault, ReadGap};
+use crate::inventory::read_gap::{ReadFault, ReadGap, Resource};
 
 /// How often the cluster is read again after a request has newly got a 403. With the pauses in between, that takes about
 /// eight seconds.
@@ -43,17 +42,15 @@ impl ReadFailureHistory {
     /// accepted. The first read of a run is repeated only once, and only for a 403, because there is no earlier result to
     /// show in its place.
     pub(super) fn reason_to_read_again(&mut self, observed: &Observed) -> Option<RereadReason> {
-        let lists = read_gaps_that_affect_report(observed)
-            .into_iter()
-            .filter_map(|gap| match gap {
-                ReadGap::Failed {
-                    resource,
-                    namespace,
-                    fault,
-                    ..
-                } => Some((format!("{resource:?} {namespace:?}"), fault)),
-                _ => None,
-            });
+        let lists = observed.unread().into_iter().filter_map(|gap| match gap {
+            ReadGap::Failed {
+                resource,
+                namespace,
+                fault,
+                ..
+            } => Some((list_name(resource, namespace.as_deref()), fault)),
+            _ => None,
+        });
         let others = observed
             .extras
             .failed
@@ -63,7 +60,11 @@ impl ReadFailureHistory {
             .chain(others)
             .filter_map(|(read, fault)| Some(((classify_if_retryable(&fault)?, read), fault)))
             .collect();
+        // A report can often do without the list of DaemonSets, so its failure delays no first read, and no later one for long.
+        let daemon_sets = list_name(Resource::DaemonSets, None);
         let is_doubted = |read: &(RetryableFailure, String)| match (&self.known_failures, read.0) {
+            (None, _) if read.1 == daemon_sets => false,
+            (Some(_), _) if read.1 == daemon_sets && self.retries >= RETRIES_AFTER_REFUSAL => false,
             (None, RetryableFailure::Refused) => self.retries == 0,
             (None, RetryableFailure::Temporary) => false,
             (Some(known_failures), RetryableFailure::Refused) => {
@@ -71,12 +72,12 @@ impl ReadFailureHistory {
             }
             (Some(known_failures), RetryableFailure::Temporary) => !known_failures.contains(read),
         };
-        if let Some(((kind, _), fault)) = failed
+        if let Some(((kind, read), fault)) = failed
             .iter()
             .filter(|(read, _)| is_doubted(read))
             .max_by_key(|it| it.0.0)
         {
-            self.retries += u32::from(*kind == RetryableFailure::Refused);
+            self.retries += u32::from(*kind == RetryableFailure::Refused || *read == daemon_sets);
             return Some(RereadReason {
                 why: match kind {
                     RetryableFailure::Refused => {
@@ -121,6 +122,10 @@ impl ReadFailureHistory {
             known_failures.retain(|(kind, _)| *kind == RetryableFailure::Refused);
         }
     }
+}
+
+fn list_name(resource: Resource, namespace: Option<&str>) -> String {
+    format!("{resource:?} {namespace:?}")
 }
 
 /// Classifies a failed request as forbidden (403) or as a temporary failure; `None` if a retry would not change it.

@@ -105,6 +105,10 @@ pub(super) fn node_to_saved_item(node: &ObservedNode) -> Item {
             .ready
             .iter()
             .map(|ready| node_condition("Ready", ready))
+            .chain(
+                node.lacks_etcd_vote
+                    .then(|| node_condition(observed::ETCD_IS_VOTER, "False")),
+            )
             .collect(),
         addresses: hostname.collect(),
         node_info: NodeSystemInfo {

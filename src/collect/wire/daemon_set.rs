@@ -9,7 +9,7 @@ use super::objects::PodSpec;
 use super::read::{Encoded, EncodedObject, lossy_string, to_observed_container};
 use super::values::{Entry, list, map, or_default, text, texts};
 use crate::inventory::component::is_component_namespace;
-use crate::inventory::component_pod::proxy_or_cloud_manager_run_by;
+use crate::inventory::component_pod::proxy_or_cloud_manager_named_by;
 use crate::inventory::daemon_set::{DaemonSet, Rollout};
 use crate::inventory::labels::WantedMetadataKeys;
 use crate::inventory::observed::ObservedContainer;
@@ -41,7 +41,7 @@ impl<E: Encoded> EncodedObject<E> {
         };
         let Spec { selector, template } = object.take_and_decode_spec()?;
         let containers = template.spec.containers.iter().map(to_observed_container);
-        let containers = containers.filter(|it| proxy_or_cloud_manager_run_by(it).is_some());
+        let containers = containers.filter(|it| proxy_or_cloud_manager_named_by(it).is_some());
         let containers: Vec<_> = containers
             .map(|it| ObservedContainer {
                 arguments: it.arguments_safe_to_keep(),
@@ -235,7 +235,6 @@ mod tests {
         for (pointer, value) in [
             ("/metadata/namespace", json!("kube-system")),
             ("/metadata/namespace", json!("openshift-kube-proxy")),
-            (CONTAINER, json!({"image": "r.io/kube-proxy:latest"})),
             (
                 CONTAINER,
                 json!({"image": "r.io/kube-proxy:v1.35.0", "command": ["sleep"]}),
@@ -244,6 +243,9 @@ mod tests {
         ] {
             assert!(read_with(pointer, value.clone()).unwrap().is_none(), "{value}");
         }
+        // Its pods may have an earlier template, with a version.
+        let unversioned = read_with(CONTAINER, json!({"image": "r.io/kube-proxy:latest"}));
+        assert!(unversioned.unwrap().is_some());
         let broken = read_with(
             CONTAINER,
             json!({"image": "r.io/kube-proxy:v1.35.0", "args": [7]}),

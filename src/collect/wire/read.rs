@@ -148,6 +148,8 @@ impl<E: Encoded> EncodedObject<E> {
                 })
                 .collect(),
             ready: find_condition(&conditions, "Ready").and_then(|ready| non_empty_string(&ready.status)),
+            lacks_etcd_vote: find_condition(&conditions, observed::ETCD_IS_VOTER)
+                .is_some_and(|it| it.status == "False"),
             kubelet_version: non_empty_string(&info.kubelet_version),
             runtime_version: non_empty_string(&info.container_runtime_version),
             os: non_empty_string(&info.operating_system),
@@ -265,6 +267,7 @@ impl<E: Encoded> EncodedObject<E> {
             .map(to_observed_container_status)
             .collect();
         let mut pod = ObservedPod {
+            is_template: false,
             meta,
             node: non_empty_string(&node_name),
             // Manifests are often stored with `status: {}`, which counts as no status.
@@ -461,10 +464,10 @@ impl<E: Encoded> ObjectWithDecodedMetadata<E> {
             namespace: non_empty_string(&metadata.namespace),
             uid: non_empty_string(&metadata.uid),
             resource_version: non_empty_string(&metadata.resource_version),
-            labels: sorted_entries_with_wanted_keys(&metadata.labels, |key| wanted_keys.label(key)),
-            annotations: sorted_entries_with_wanted_keys(&metadata.annotations, |key| {
-                wanted_keys.annotation(key)
+            labels: sorted_wanted_entries(&metadata.labels, |key, value| {
+                wanted_keys.label_with_value(key, value)
             }),
+            annotations: sorted_wanted_entries(&metadata.annotations, |key, _| wanted_keys.annotation(key)),
             deleting: metadata.deletion_timestamp.is_some(),
             owner: owner.map(|owner| Owner::new(lossy_str(&owner.kind), lossy_str(&owner.name))),
         })
@@ -491,16 +494,16 @@ fn find_condition<'a>(conditions: &'a [Condition], condition_type: &str) -> Opti
         .find(|condition| condition.r#type == condition_type)
 }
 
-/// The labels or annotations whose keys are wanted, sorted by key. If a key appears twice, the last value counts, as in
+/// The labels or annotations that are wanted, sorted by key. If a key appears twice, the last value counts, as in
 /// all JSON.
-fn sorted_entries_with_wanted_keys(
+fn sorted_wanted_entries(
     entries: &[Entry],
-    is_wanted_key: impl Fn(&str) -> bool,
+    is_wanted: impl Fn(&str, &[u8]) -> bool,
 ) -> Vec<(String, String)> {
     let entry = |entry: &Entry| {
         let key = std::str::from_utf8(&entry.key)
             .ok()
-            .filter(|key| is_wanted_key(key))?;
+            .filter(|key| is_wanted(key, &entry.value))?;
         Some((key.to_owned(), lossy_string(&entry.value)))
     };
     let mut kept: Vec<_> = entries.iter().rev().filter_map(entry).collect();

@@ -3,7 +3,7 @@
 use super::names::has_commit_hash;
 use crate::inventory::observed::{ObservedNode, ObservedPod};
 use crate::lists::group_by_key_in_first_seen_order;
-use crate::platforms::{Platform, PlatformMarker, PlatformSpec};
+use crate::platforms::{Platform, PlatformMarker, PlatformSpec, openshift};
 
 /// A platform that was detected in a cluster, with the evidence for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,8 +63,13 @@ fn first_platform_with_evidence(
     input: &DetectionInput<'_>,
     is_candidate: impl Fn(&PlatformSpec) -> bool,
 ) -> Option<Detected> {
+    let (key, value) = openshift::MICROSHIFT;
+    let is_microshift = input
+        .nodes
+        .iter()
+        .any(|(node, _)| node.meta.label(key) == Some(value));
     Platform::all()
-        .filter(|it| is_candidate(it.spec()))
+        .filter(|it| is_candidate(it.spec()) && !(is_microshift && *it.spec() == openshift::SPEC))
         .find_map(|platform| {
             let mark = input.evidence_for_platform(platform.spec())?;
             Some(Detected { platform, mark })

@@ -102,7 +102,11 @@ fn instance_from_pod(pod: &JudgedComponentPod<'_>, answers: &[ParsedVersionAnswe
         judged: version.is_some() || emulated.is_some(),
         version,
         emulated,
-        from: InstanceSource::Pod,
+        from: if pod.pod.is_template {
+            InstanceSource::Template
+        } else {
+            InstanceSource::Pod
+        },
         image: pod.image().map(str::to_owned),
     }
 }

@@ -9,6 +9,8 @@ mod nodes;
 mod own_proxies;
 mod pods;
 
+pub(super) use pods::RunState;
+
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -45,7 +47,7 @@ pub struct ReadOptions {
 pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     let extras = Arc::new(std::mem::take(&mut observed.extras));
     let hosted = non_empty(observed.hosted.as_deref());
-    let templates = daemon_set::placeholder_pods_of_unread_daemon_sets(&observed.gaps);
+    let templates = daemon_set::templates_of_unread_cloud_managers(&observed.gaps);
     let mut claimed = pods_with_their_components(observed.pods.items(), hosted);
     claimed.extend(
         pods_with_their_components(&templates, None)
@@ -163,7 +165,7 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     }
     node::record_own_apiserver_minor_on_nodes(&mut inventory.nodes, &inventory.instances, answered);
     ignore_starting_proxies_that_will_not_run(&mut inventory);
-    daemon_set::set_aside_harmless_daemon_set_gaps(&mut inventory, has_proxies_everywhere);
+    daemon_set::weigh_daemon_set_gaps(&mut inventory, has_proxies_everywhere, &observed.outside_earlier);
     gaps::add_gaps_derived_from_inventory(&mut inventory);
     inventory
 }

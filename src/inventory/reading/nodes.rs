@@ -120,6 +120,7 @@ pub(super) fn why_kubelet_upgrades_with_apiserver(node: &Node, object: &Observed
         None
     } else if is_k3s_or_rke2_control_plane_node(node)
         || label(labels::MICROK8S_CONTROL_PLANE).is_some()
+        || label(openshift::MICROSHIFT.0) == Some(openshift::MICROSHIFT.1) && node.is_control_plane()
         || label(labels::CANONICAL_ROLE) == Some("control-plane")
         || label(labels::K0S_ROLE) == Some("control-plane") && kubelet_version_contains(node, "+k0s")
     {

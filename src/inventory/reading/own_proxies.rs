@@ -1,9 +1,11 @@
-//! The nodes with a kube-proxy in kube-system. A kube-proxy of another namespace does not count there.
+//! The nodes with a kube-proxy in kube-system. A kube-proxy of another namespace does not count there. One in
+//! kube-system that crashes or cannot start hides no other: that one may be what serves the node.
 
 use foldhash::HashSet;
 
 use crate::inventory::component::{Component, DaemonSetOutsideKubeSystem};
 use crate::inventory::component_pod::ComponentInPod;
+use crate::inventory::health::UnhealthyContainer;
 use crate::inventory::observed::{ObservedNode, ObservedPod, non_empty};
 
 pub(super) struct KubeSystemProxies<'a> {
@@ -20,6 +22,10 @@ impl<'a> KubeSystemProxies<'a> {
         let own = pods.iter().filter(|(pod, claim)| {
             claim.component == Component::KubeProxy
                 && !pod.has_ended()
+                && !(claim
+                    .container
+                    .and_then(|it| UnhealthyContainer::from_status_if_unhealthy(pod, it)))
+                .is_some_and(|it| it.is_crash_looping_or_cannot_start())
                 && !is_of_daemon_set_outside_kube_system(pod)
         });
         let nodes: HashSet<&str> = own

@@ -296,6 +296,7 @@ fn describe_pod_with_unknown_version(
         component: component_in_pod.component,
         namespace: non_empty(pod.meta.namespace.as_deref()).map(str::to_owned),
         pod: pod.meta.name.clone(),
+        is_template: pod.is_template,
         node: non_empty(pod.node.as_deref()).map(str::to_owned),
         container: component_in_pod.container.map(|container| container.name.clone()),
         image: container_image(component_in_pod).map(str::to_owned),
@@ -329,7 +330,7 @@ fn is_in_openshift_namespace(pod: &ObservedPod) -> bool {
 
 /// Whether a component's container has run, going by the status of its pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum RunState {
+pub(in crate::inventory) enum RunState {
     /// The pod's phase is Failed or Succeeded. An evicted pod keeps its node and image.
     Ended,
     /// The pod has no node yet.
@@ -343,7 +344,10 @@ pub(super) enum RunState {
 impl RunState {
     /// Whether this container has run, going by the status of its pod. Without a container, only the pod's phase and node
     /// decide.
-    pub(super) fn of_container(pod: &ObservedPod, container: Option<&ObservedContainer>) -> Self {
+    pub(in crate::inventory) fn of_container(
+        pod: &ObservedPod,
+        container: Option<&ObservedContainer>,
+    ) -> Self {
         if pod.has_ended() {
             return Self::Ended;
         }

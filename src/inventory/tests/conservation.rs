@@ -229,6 +229,7 @@ fn any_pod() -> impl Strategy<Value = ObservedPod> {
     )
         .prop_map(
             |(name, namespace, labels, on, phase, containers, statuses, deleting, owner)| ObservedPod {
+                is_template: false,
                 meta: Meta {
                     name,
                     namespace: Some(namespace.to_owned()),

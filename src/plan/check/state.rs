@@ -297,7 +297,7 @@ impl<'a> PlanReplay<'a> {
         let leaves_nodes = self.options.rollout.is_some() || self.options.keep_rollback;
         let is_usual = match self.upgrade.lockstep {
             Lockstep::OnRequest => false,
-            Lockstep::ByDefault => !self.options.verifies && self.options.lockstep.is_none(),
+            Lockstep::ByDefault => self.options.lockstep.is_none(),
             Lockstep::Needed => true,
         };
         asked.unwrap_or(self.upgrade.lag_only_under_way || is_usual && !leaves_nodes)

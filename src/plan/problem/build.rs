@@ -68,6 +68,8 @@ impl PlanningProblem {
         let mut classes = NodeClasses::default();
         let mut unplanned = Vec::new();
         let rollout = flags.rollout_node_names();
+        let replaces_lagging_workers =
+            PlatformSpec::that_upgrades_control_plane(inventory).replaces_lagging_workers();
         let newest = NewestKubeletByPool::of(inventory, flags_with_defaults.groups_by_owner);
         for (index, node) in inventory.nodes.iter().enumerate().filter(|(_, n)| n.is_judged()) {
             let mut profile = profile_node_and_record_its_proxy_pods(
@@ -79,6 +81,9 @@ impl PlanningProblem {
             profile.floor = newest
                 .newest_in_pool_of(node)
                 .filter(|&newest| Some(newest) > profile.kubelet);
+            profile.must_be_replaced = replaces_lagging_workers
+                && !node.is_control_plane_or_etcd_host()
+                && profile.kubelet.is_some_and(|own| own.next() < today.hi);
             profile.in_rollout = rollout.contains_node(node) || flags.unfinished.nodes.contains(&node.name);
             if profile.is_planned
                 && flags_with_defaults.whole_pools.includes_pool_of(node)

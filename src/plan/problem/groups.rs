@@ -142,6 +142,7 @@ impl IdenticalNodeClass {
 
 /// Everything about a node that matters for planning. Nodes with equal profiles are planned as one.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub(crate) struct NodeProfile {
     /// The minor of the kubelet; `None` if it is unknown, and for a kube-proxy without a node.
     pub(crate) kubelet: Option<Minor>,
@@ -160,6 +161,8 @@ pub(crate) struct NodeProfile {
     /// Whether the node has a static kube-proxy of unknown version, so that it is unknown if the whole node runs the
     /// minor of its own kube-apiserver.
     pub(crate) is_unsure: bool,
+    /// Whether the node is a worker that is too far behind for an upgrade in place, so that its first upgrade replaces it.
+    pub(crate) must_be_replaced: bool,
     /// The lowest minor that the node may be upgraded to, if its pool is set to one version and has a newer kubelet.
     pub(crate) floor: Option<Minor>,
     /// The name of the nodes' pool, if all nodes of that pool must be upgraded in the same step.
@@ -267,6 +270,7 @@ impl NodeProfile {
             is_planned: false,
             follows: UpgradedWith::Nothing,
             is_unsure: false,
+            must_be_replaced: false,
             floor: None,
             pool: None,
         }

@@ -13,7 +13,7 @@ use crate::plan::problem::groups::{DaemonSet, IdenticalNodeClass};
 use crate::plan::problem::hops::rule_for_too_old_today;
 use crate::plan::problem::violations::ManagerSkew;
 use crate::plan::steps::{Reason, Remaining, Step, StepKind, StepNote, StepPool};
-use crate::platforms::{LostWhenLagging, PlatformSpec};
+use crate::platforms::PlatformSpec;
 use crate::policy::rules::{self, Rule};
 use crate::policy::runtimes::{ENDS, runtime_support_ends_up_to};
 
@@ -231,10 +231,8 @@ impl<'a> StepWriter<'a> {
     }
 
     fn notes_for_node_upgrade(&self, changed_nodes: &NodesChangedByStep, to: Minor) -> Vec<StepNote> {
-        let must_rejoin = PlatformSpec::that_upgrades_control_plane(self.inventory)
-            .habits
-            .lagging_workers
-            == Some(LostWhenLagging::InPlaceUpgrade);
+        let must_rejoin =
+            PlatformSpec::that_upgrades_control_plane(self.inventory).replaces_lagging_workers();
         let those = |is_such: &dyn Fn(&Node) -> bool| self.sorted_names_where(&changed_nodes.nodes, is_such);
         let notes: [(NoteConstructor, Vec<String>); 6] = [
             (

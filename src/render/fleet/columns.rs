@@ -123,7 +123,9 @@ impl ClusterListColumn {
             Self::Target if is_judged && report.target.is_some() => {
                 report.target.iter().map(|target| target.text.as_str()).collect()
             }
-            Self::Verdict => row::verdict_for_people(row),
+            Self::Verdict => {
+                row::preflight_answer(row).map_or_else(|| row::verdict_words(row), |it| it.word().to_owned())
+            }
             Self::UpgradeFirst if report.target.is_some() => {
                 // A patch has no path, and no node must go before it.
                 let is_patch = report.target.iter().any(|it| it.kind == TargetKind::Patch);
@@ -140,36 +142,25 @@ impl ClusterListColumn {
             Self::Risks => counted(report.risks().len(), true),
             Self::BlockingPools | Self::GoodUntil if !is_judged => "?".to_owned(),
             Self::GoodUntil => newest_supported_minor_text(report),
-            Self::BlockingPools => {
-                let (nodes, has_daemon_set) = UpgradeBlockers::nodes_and_whether_daemon_set_blocks(report);
-                let pools = pool_names_of_nodes(
-                    report,
-                    &nodes,
-                    Some(node_rows::label_for_nodes_without_pool(&report.nodes)),
-                );
-                let components = report.managers_blocking_target().into_iter();
-                shortened_list(
-                    components
-                        .chain(has_daemon_set.then_some("kube-proxy"))
-                        .chain(pools),
-                    MAX_NAMED_POOLS,
-                )?
-            }
+            Self::BlockingPools => blocking_components_and_pools(report, MAX_NAMED_POOLS)?,
             Self::Policy | Self::Target | Self::UpgradeFirst => return None,
         })
     }
 
-    /// What this column has for a cluster in CSV; empty if it has no value. It differs from the table: a node counts as
-    /// blocking even if only its kube-proxy blocks, all blocking pools are named, a node without a pool appears by its own
-    /// name, components are not listed among the pools, and the verdict has no remarks.
+    /// What this column has for a cluster in CSV; empty if it has no value. It differs from the table: all nodes that block
+    /// the target are counted, all that blocks is named, and the verdict stays with `--preflight`.
     pub(super) fn csv_field(self, row: &FleetRow) -> String {
-        let first = nodes_blocking_target(&row.report);
-        let is_blocked = row.unjudged.is_none() && !first.is_empty();
+        let is_judged = row.unjudged.is_none();
+        let blocking = || {
+            UpgradeBlockers::nodes_and_whether_daemon_set_blocks(&row.report)
+                .0
+                .len()
+        };
         match self {
             Self::Verdict => row::verdict_words(row),
-            Self::UpgradeFirst if is_blocked && row.report.target.is_some() => first.len().to_string(),
-            Self::BlockingPools if row.unjudged.is_none() => {
-                shortened_list(pool_names_of_nodes(&row.report, first, None), usize::MAX).unwrap_or_default()
+            Self::UpgradeFirst if is_judged && blocking() > 0 => blocking().to_string(),
+            Self::BlockingPools if is_judged => {
+                blocking_components_and_pools(&row.report, usize::MAX).unwrap_or_default()
             }
             _ if self.is_count() => self.cell_text(row).map_or_default(|count| count.replace(',', "")),
             _ => self.cell_text(row).unwrap_or_default(),
@@ -194,26 +185,16 @@ fn nodes_blocking_target(report: &Report) -> &[String] {
     report.path.last().map_or(&[], |hop| &hop.move_first)
 }
 
-/// The distinct pool names of `nodes`, with the pool of the worst skew first. `nodes` must be sorted by name. A node
-/// without a pool appears as `no_pool_label`, or by its own name if that is `None`.
-fn pool_names_of_nodes<'a>(
-    report: &'a Report,
-    nodes: &[impl AsRef<str>],
-    no_pool_label: Option<&'a str>,
-) -> impl Iterator<Item = &'a str> {
-    let rows = report.nodes.iter();
-    let rows = rows.filter(|row| {
-        nodes
-            .binary_search_by_key(&row.name.as_str(), AsRef::as_ref)
-            .is_ok()
-    });
+/// The first `max_names` of what blocks the target, and the number of the others: components, then pools, with that of the
+/// worst skew first. `None` if nothing does.
+fn blocking_components_and_pools(report: &Judgement, max_names: usize) -> Option<String> {
+    let (nodes, has_daemon_set) = UpgradeBlockers::nodes_and_whether_daemon_set_blocks(report);
+    let no_pool_label = node_rows::label_for_nodes_without_pool(&report.nodes);
+    let rows = (report.nodes.iter()).filter(|row| nodes.binary_search(&row.name.as_str()).is_ok());
     let mut seen = BTreeSet::new();
-    let pools = rows.map(move |row| row.pool.as_deref().or(no_pool_label).unwrap_or(&row.name));
-    pools.filter(move |pool| seen.insert(*pool))
-}
-
-/// The first names and the number of the others, or `None` if there is no name.
-fn shortened_list<'a>(names: impl Iterator<Item = &'a str>, max_names: usize) -> Option<String> {
-    let names: Vec<&str> = names.collect();
+    let pools = rows.map(|row| row.pool.as_deref().unwrap_or(no_pool_label));
+    let mut names = report.managers_blocking_target();
+    names.extend(has_daemon_set.then_some("kube-proxy"));
+    names.extend(pools.filter(|pool| seen.insert(*pool)));
     (!names.is_empty()).then(|| sentences::names(&names, max_names))
 }

@@ -3,8 +3,13 @@
 use crate::render::sentences::{self, UpgradeBlockers};
 use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::{GateFailureCause, Judgement, PreflightAnswer, UpgradeOutcome, Verdict, VerifyAnswer};
+use crate::risks::{Evidence, NotReady, Risk};
 
-/// The verdict of a cluster in a word or two. Without a target it is about today.
+/// How many risks are named below a cluster's row. The others are only counted.
+const NAMED_RISKS: usize = 2;
+
+/// The verdict of a cluster in a few words. Without a target it is about today. It says "control plane done" if nodes are
+/// still older, because a plain "done" would seem to include them.
 pub(super) fn verdict_words(row: &FleetRow) -> String {
     if row.unjudged.is_some() {
         return "not judged".to_owned();
@@ -21,23 +26,36 @@ pub(super) fn verdict_words(row: &FleetRow) -> String {
     };
     match (&row.report.target, row.is_done) {
         (Some(_), _) => row.report.verdict.name().to_owned(),
-        (None, true) => format!("done, {today}"),
+        (None, true) if !is_done_only_for_control_plane(row) => format!("done, {today}"),
+        (None, true) if row.report.in_policy == Some(true) => "control plane done".to_owned(),
+        (None, true) => format!("control plane done, {today}"),
         (None, false) if row.report.outcome == UpgradeOutcome::Unfinished => format!("not finished, {today}"),
         (None, false) => today.to_owned(),
     }
 }
 
-/// The [`verdict_words`] for people. It says "control plane done" if nodes are still older, because a plain "done" would
-/// seem to include them.
-pub(super) fn verdict_for_people(row: &FleetRow) -> String {
-    let verdict = verdict_words(row);
-    if !verdict.starts_with("done") || !is_done_only_for_control_plane(row) {
-        verdict
-    } else if row.report.in_policy == Some(true) {
-        "control plane done".to_owned()
-    } else {
-        format!("control plane {verdict}")
-    }
+/// The answer of `--preflight` for a cluster that was checked.
+pub(super) fn preflight_answer(row: &FleetRow) -> Option<PreflightAnswer> {
+    row.report.preflight_answer().filter(|_| row.unjudged.is_none())
+}
+
+/// The line below a cluster's row that names its first risks, without those that `explanation` names above it.
+pub(super) fn risks_below_cluster_row(row: &FleetRow, explanation: Option<&str>) -> Option<String> {
+    let is_named = |own: &&Risk| {
+        explanation.is_some_and(|it| {
+            it.contains(&sentences::risk::title_fragment_for_searching(own))
+                || own.evidence == Evidence::NotReady(NotReady::AfterUpgrade) && it.contains("NotReady")
+        })
+    };
+    let risks: Vec<&Risk> = row.report.risks().iter().filter(|own| !is_named(own)).collect();
+    let more =
+        (risks.len() > NAMED_RISKS).then(|| sentences::n_more_phrase(risks.len() - NAMED_RISKS, "risk"));
+    let named = risks
+        .iter()
+        .take(NAMED_RISKS)
+        .map(|own| sentences::risk::labelled_title(own));
+    let parts: Vec<String> = named.chain(more).collect();
+    (!parts.is_empty()).then(|| parts.join(" · "))
 }
 
 fn is_done_only_for_control_plane(row: &FleetRow) -> bool {
@@ -53,12 +71,14 @@ pub(super) fn explanation_below_cluster_row(row: &FleetRow) -> Option<String> {
     }
 }
 
-/// The sentence that explains the problem of a cluster whose verdict is ready, and whose table row would look healthy
-/// without it. `None` for other clusters.
-pub(super) fn problem_text_despite_ready_verdict(row: &FleetRow) -> Option<String> {
-    explanation_below_cluster_row(row).filter(|_| {
-        verdict_for_sign_and_color(row) == Verdict::Ready && has_problem_besides_verdict(&row.report)
-    })
+/// The lines below a cluster's row in Markdown and HTML, which list every answer after the table: why the preflight check
+/// stops or a ready cluster has a problem, and the risks.
+pub(super) fn notes_below_row_in_document(row: &FleetRow) -> impl Iterator<Item = String> {
+    let is_hidden = preflight_answer(row) == Some(PreflightAnswer::Stop)
+        || verdict_for_sign_and_color(row) == Verdict::Ready && has_problem_besides_verdict(&row.report);
+    let explanation = explanation_below_cluster_row(row).filter(|_| is_hidden);
+    let risks = risks_below_cluster_row(row, explanation.as_deref());
+    explanation.into_iter().chain(risks)
 }
 
 /// Whether a cluster has a problem that its verdict does not show, or fails the preflight check.
@@ -81,7 +101,7 @@ fn needs_explanation_below_row(row: &FleetRow) -> bool {
 /// Whether a cluster needs attention: it is not ready, is not known to be in policy today, or has a problem that its
 /// verdict does not show.
 pub(crate) fn cluster_has_problem(row: &FleetRow) -> bool {
-    verdict_for_sign_and_color(row) != Verdict::Ready
+    verdict_without_preflight(row) != Verdict::Ready
         || row.report.in_policy != Some(true)
         || has_problem_besides_verdict(&row.report)
 }
@@ -126,8 +146,16 @@ pub(super) fn is_ready_but_fails_gate(row: &FleetRow) -> bool {
 }
 
 /// The verdict that decides the symbol and colour of a cluster's table row. Unlike the report's own verdict, it reflects
-/// `--verify`, today's state if there is no target, and a cluster that could not be checked.
+/// `--preflight`, `--verify`, today's state if there is no target, and a cluster that could not be checked.
 pub(crate) fn verdict_for_sign_and_color(row: &FleetRow) -> Verdict {
+    match preflight_answer(row) {
+        Some(PreflightAnswer::Go) => Verdict::Ready,
+        Some(PreflightAnswer::Stop) => Verdict::Blocked,
+        None => verdict_without_preflight(row),
+    }
+}
+
+fn verdict_without_preflight(row: &FleetRow) -> Verdict {
     let report = &row.report;
     match (row.unjudged.is_some(), &report.target, report.in_policy) {
         (false, ..) if report.verify_answer() == Some(VerifyAnswer::NotDone) => Verdict::Blocked,
@@ -173,6 +201,9 @@ impl ClusterCategory {
 fn summary_category(row: &FleetRow) -> ClusterCategory {
     match (row.report.target.is_some(), verdict_for_sign_and_color(row)) {
         _ if row.unjudged.is_some() => ClusterCategory::new(8, "not judged"),
+        _ if let Some(answer) = preflight_answer(row) => {
+            ClusterCategory::new(u8::from(answer == PreflightAnswer::Go), answer.word())
+        }
         (_, Verdict::Blocked) if row.report.verify_answer() == Some(VerifyAnswer::NotDone) => {
             ClusterCategory::new(0, "not done")
         }
@@ -192,18 +223,22 @@ fn summary_category(row: &FleetRow) -> ClusterCategory {
 }
 
 /// The group, such as "with a risk that fails the gate", in which the summary line counts a cluster that fails a pipeline.
-/// The first cause decides. `None` if the cluster passes, or its verdict already shows the cause.
+/// The first cause decides. `None` if the cluster passes, or its verdict or STOP already shows that it fails.
 fn gate_failure_category(row: &FleetRow) -> Option<ClusterCategory> {
     let cause = sentences::causes_not_implied_by_verdict(&row.report).next();
-    Some(match cause.filter(|_| row.unjudged.is_none())? {
-        GateFailureCause::Left(_) | GateFailureCause::AllLeaving => return None,
-        GateFailureCause::Gap(_) | GateFailureCause::UnknownPatch(_) | GateFailureCause::Drains(_) => {
-            ClusterCategory::new(0, "could not be checked in full")
-        }
-        GateFailureCause::Risk(_) => ClusterCategory::new(1, "with a risk that fails the gate"),
-        GateFailureCause::Finding(_) => ClusterCategory::new(2, "with a finding that fails the gate"),
-        GateFailureCause::StepFirst(..) => ClusterCategory::new(3, "with a step to do first"),
-    })
+    Some(
+        match cause.filter(|_| row.unjudged.is_none() && preflight_answer(row).is_none())? {
+            GateFailureCause::Left(_)
+            | GateFailureCause::AllLeaving
+            | GateFailureCause::StepFirst(_)
+            | GateFailureCause::Refused(_) => return None,
+            GateFailureCause::Gap(_) | GateFailureCause::UnknownPatch(_) | GateFailureCause::Drains(_) => {
+                ClusterCategory::new(0, "could not be checked in full")
+            }
+            GateFailureCause::Risk(_) => ClusterCategory::new(1, "with a risk that fails the gate"),
+            GateFailureCause::Finding(_) => ClusterCategory::new(2, "with a finding that fails the gate"),
+        },
+    )
 }
 
 /// Counts the clusters in each category: "2 blocked, 1 ready".

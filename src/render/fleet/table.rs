@@ -57,7 +57,9 @@ pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn 
             _ => cell(at, column),
         };
         writeln!(out, "{}", aligned_row(&columns, theme, Some(paint), cell))?;
-        if let Some(cause) = row::explanation_below_cluster_row(row) {
+        let explanation = row::explanation_below_cluster_row(row);
+        let risks = row::risks_below_cluster_row(row, explanation.as_deref());
+        for cause in explanation.into_iter().chain(risks) {
             writeln!(
                 out,
                 "{}",

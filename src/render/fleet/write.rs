@@ -105,19 +105,21 @@ fn write_csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()
                 | ClusterListColumn::GoodUntil
         )
     });
-    let mut record = |cell: &dyn Fn(&ClusterListColumn) -> String, verdict_line: String| {
+    let mut record = |cell: &dyn Fn(&ClusterListColumn) -> String,
+                      [verdict_line, risks, answer]: [String; 3]| {
         writer.write_record(
             first
                 .iter()
                 .map(cell)
                 .chain([verdict_line])
-                .chain(later.iter().map(cell)),
+                .chain(later.iter().map(cell))
+                .chain([risks, answer]),
         )
     };
     if !style.no_headers {
         record(
             &|column| column.heading().to_lowercase(),
-            "verdict line".to_owned(),
+            ["verdict line", "risk titles", "preflight"].map(str::to_owned),
         )?;
     }
     for row in &fleet.rows {
@@ -125,10 +127,10 @@ fn write_csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()
             number if column.is_count() => number,
             text => escape_cell(&text).into_owned(),
         };
-        record(
-            &cell,
-            escape_cell(&row::machine_readable_cluster_line(row)).into_owned(),
-        )?;
+        let risks: Vec<String> = row.report.risks().iter().map(sentences::risk::title).collect();
+        let answer = row::preflight_answer(row).map_or_default(|it| it.word().to_owned());
+        let texts = [row::machine_readable_cluster_line(row), risks.join(" · "), answer];
+        record(&cell, texts.map(|text| escape_cell(&text).into_owned()))?;
     }
     writer.flush()
 }
@@ -159,9 +161,9 @@ fn write_markdown(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Resu
             ) => code_span(&name),
             (_, text) => escape_prose(&text),
         })?;
-        if let Some(objection) = row::problem_text_despite_ready_verdict(row) {
+        for note in row::notes_below_row_in_document(row) {
             line(&|column| match column {
-                ClusterListColumn::Verdict => escape_prose(&objection),
+                ClusterListColumn::Verdict => escape_prose(&note),
                 _ => String::new(),
             })?;
         }
@@ -253,8 +255,8 @@ fn write_html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
                                 td class=[column.is_count().then_some("n")] { (visible(&cell)) }
                             }
                         } }
-                        @if let Some(objection) = row::problem_text_despite_ready_verdict(row) {
-                            tr { td class="limit" colspan=(columns.len()) { (visible(&objection)) } }
+                        @for note in row::notes_below_row_in_document(row) {
+                            tr { td class="limit" colspan=(columns.len()) { (visible(&note)) } }
                         }
                     } }
                 } }

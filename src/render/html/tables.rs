@@ -138,7 +138,7 @@ pub(super) fn control_plane_table(report: &Judgement) -> Html {
                             CellValue::OwnText(it.component.to_string()),
                             CellValue::FromCluster(sentences::instance_version_text(it).into()),
                             CellValue::FromCluster(it.node.as_ref().unwrap_or(&it.name).into()),
-                            CellValue::OwnText(sentences::version_source_label(it.from).to_owned()),
+                            CellValue::OwnText(sentences::version_source_label(it.source).to_owned()),
                         ].into_iter()))
                     }
                 }

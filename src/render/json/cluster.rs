@@ -183,6 +183,7 @@ impl From<&report::InstanceRow> for Instance {
             minor,
             emulated_minor,
             from,
+            source: _,
             image,
             judged,
         } = row;

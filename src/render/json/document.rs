@@ -100,7 +100,8 @@ output! {
         not_checked: Vec<NotChecked>,
         /// Why the check fails: the keys of findings and risks, `not-assessed` if required data is missing or a required
         /// check of drains was not made, with `--verify` `not-done` while the upgrade is unfinished, and with `--preflight`
-        /// the key of a rule for which a step must come first. Empty if the check passes.
+        /// the key of the rule for which a step must come first, `not-done` if only the plan has it first, or
+        /// `step-refused` if kubeadm would refuse the upgrade. Empty if the check passes.
         gate_causes: Vec<Text>,
         /// What has yet to reach the target version; null without a target, and for a target below the control plane.
         progress: Option<Progress>,
@@ -108,6 +109,17 @@ output! {
         patch_plan: Option<PatchPlan>,
         /// The commands that check what must be true before the first step, as in "Before you start" of the runbook.
         before_you_start: Vec<PlanCommand>,
+        /// The answer of `--preflight`. Without that flag, the field is absent.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        preflight: Option<Preflight>,
+    }
+
+    /// Whether the control plane upgrade may start now.
+    struct Preflight {
+        /// `GO` or `STOP`.
+        answer: &'static str,
+        /// What to do after STOP, as lines of text; empty after GO.
+        advice: Vec<Text>,
     }
 
     /// The program that wrote the report.
@@ -221,6 +233,7 @@ impl<'a> From<&'a Judgement> for Document<'a> {
             accepted: _,
             shared_waivers: _,
             expects: _,
+            choices: _,
         } = report;
         Self {
             api_version: "kubectl-skew/v1",
@@ -272,6 +285,10 @@ impl<'a> From<&'a Judgement> for Document<'a> {
             progress: Progress::toward_target(judgement),
             patch_plan: PatchPlan::if_patch_steps_are_needed(judgement),
             before_you_start: before.map(|it| PlanCommand::from(&it)).collect(),
+            preflight: judgement.preflight_answer().map(|answer| Preflight {
+                answer: answer.word(),
+                advice: crate::render::sentences::preflight::advice_for_failed_preflight(judgement).to_text(),
+            }),
         }
     }
 }

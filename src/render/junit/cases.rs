@@ -104,7 +104,11 @@ pub(super) fn test_cases_of_report<'a>(
 /// The test case that says whether a pipeline may continue. The test report has a failure exactly if the pipeline stops.
 fn gate_case(report: &Judgement) -> TestCase {
     let line = sentences::verdict_line(report);
-    let message = sentences::append_gate_failure_reasons(report, line.clone());
+    let advice = sentences::preflight::advice_for_failed_preflight(report).join(" ");
+    let mut message = sentences::append_gate_failure_reasons(report, line.clone());
+    if !advice.is_empty() {
+        message = format!("{message} · {advice}");
+    }
     let outcome = match report.gate_failure_causes().next() {
         None => Outcome::Passed,
         Some(GateFailureCause::Gap(_) | GateFailureCause::UnknownPatch(_) | GateFailureCause::Drains(_)) => {
@@ -121,6 +125,7 @@ fn gate_case(report: &Judgement) -> TestCase {
             cause @ (GateFailureCause::Finding(_)
             | GateFailureCause::Risk(_)
             | GateFailureCause::StepFirst(..)
+            | GateFailureCause::Refused(_)
             | GateFailureCause::Left(_)
             | GateFailureCause::AllLeaving),
         ) => Outcome::Failed {
@@ -207,7 +212,7 @@ fn instance_case(report: &Report, row: &InstanceRow, findings: &[&FindingRow]) -
             Outcome::Skipped { message }
         },
         output,
-        object: Some(kind_and_name_for_kubectl(&row.name)),
+        object: Some(kind_and_name_for_kubectl(&row.name, row.is_template())),
     }
 }
 

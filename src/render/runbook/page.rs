@@ -50,7 +50,8 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
         )?;
     }
     if let Some(lagging) = &judgement.plan_facts.outrun {
-        let warning = sentences::lagging_nodes_warning(lagging, &PoolsOfNodes::new(&judgement.nodes));
+        let warning =
+            sentences::lagging_nodes_warning(lagging, judgement, &PoolsOfNodes::new(&judgement.nodes));
         write_paragraph(&format!("**{}**", escape_sentence_for_markdown(&warning)), out)?;
     }
     if let Some(line) =
@@ -324,7 +325,7 @@ fn write_before_you_start(
     }
     write_nodes_missing_from_rollout(judgement, out)?;
     for risk in risks {
-        steps::write_risk(risk, advice, access, out)?;
+        steps::write_risk(risk, (advice, None), access, out)?;
     }
     for own in unchecked {
         write_checkbox(

@@ -55,13 +55,11 @@ pub(super) fn write_steps(
         let risks = || judgement.risks_at(step.number);
         let mut apart =
             risks().filter(|own| !advice.tasks().iter().any(|task| task_remedies_risk(task, own)));
-        apart.try_for_each(|own| write_risk(own, all, access, out))?;
+        apart.try_for_each(|own| write_risk(own, (all, Some(advice)), access, out))?;
         let mut linked_last = "";
         for task in advice.tasks() {
-            let remedied: Vec<String> = risks()
-                .filter(|own| task_remedies_risk(task, own))
-                .map(risk_title)
-                .collect();
+            let of_task = || risks().filter(|own| task_remedies_risk(task, own));
+            let remedied: Vec<String> = of_task().map(risk_title).collect();
             let mut parts = task.parts().to_vec();
             let own = take_first_line_as_title(task, &mut parts)
                 .unwrap_or_else(|| task_checkbox_title((step, advice), task, no_pool_label));
@@ -70,6 +68,9 @@ pub(super) fn write_steps(
             } else {
                 remedied.join(". ")
             };
+            let stop = of_task()
+                .find_map(|own| sentences::preflight::note_if_risk_fails_preflight(own, all, Some(advice)));
+            parts.extend(stop.map(|note| Part::Instruction(vec![escape_sentence_for_markdown(&note)])));
             if std::mem::replace(&mut linked_last, task.source()) == task.source() {
                 write_checkbox(&title, out)?;
             } else {
@@ -129,7 +130,7 @@ fn risk_title(risk: &Risk) -> String {
 /// Writes the checkbox of a risk, with its remedy and the command that verifies it.
 pub(super) fn write_risk(
     risk: &Risk,
-    advice: &Advice,
+    (advice, step): (&Advice, Option<&StepAdvice>),
     access: &ClusterAccess,
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -144,9 +145,7 @@ pub(super) fn write_risk(
         &escape_sentence_for_markdown(&sentences::risk::remediation(risk)),
         out,
     )?;
-    if let Some(stop) =
-        sentences::preflight::note_if_risk_fails_preflight(risk).filter(|_| advice.has_preflight_check)
-    {
+    if let Some(stop) = sentences::preflight::note_if_risk_fails_preflight(risk, advice, step) {
         lines::write_wrapped("  ", "  ", &escape_sentence_for_markdown(&stop), out)?;
     }
     let verify = sentences::risk::command_to_verify_risk(risk, &access.kubectl_connection_flags());

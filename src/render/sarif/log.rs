@@ -108,7 +108,7 @@ fn risk_descriptor(check: &RiskCheck, report: &Judgement) -> Descriptor {
 }
 
 /// SARIF notifications for the reasons of a failed check that no other result or notification reports: an unfinished
-/// upgrade, an unknown patch version, a step that must come first, or drains that were not checked.
+/// upgrade, an unknown patch version, a step that must come first or is refused, or drains that were not checked.
 fn notifications_for_unreported_gate_failures(
     report: &Judgement,
     locator: &Locator<'_>,
@@ -117,7 +117,7 @@ fn notifications_for_unreported_gate_failures(
         GateFailureCause::Left(_) | GateFailureCause::AllLeaving | GateFailureCause::UnknownPatch(_) => {
             Some(with_full_stop(&sentences::unshortened_headline(report)).into_owned())
         }
-        GateFailureCause::StepFirst(..) => {
+        GateFailureCause::StepFirst(..) | GateFailureCause::Refused(_) => {
             Some(with_full_stop(&sentences::describe_cause(cause, report)).into_owned())
         }
         GateFailureCause::Drains(unchecked) => {

@@ -10,7 +10,6 @@ use super::locate::Locator;
 use super::model::{Fingerprints, NAMES, SarifResult, level_of_severity, message_text, with_full_stop};
 use super::waivers;
 use crate::inventory::component::Component;
-use crate::inventory::daemon_set::kind_and_name_for_kubectl;
 use crate::policy::evidence::{Evidence, Subject};
 use crate::policy::rules;
 use crate::render::escape::visible;
@@ -265,7 +264,7 @@ fn affected_pod_and_node_names(findings: &[&FindingRow], nodes: &BTreeSet<&Strin
         _ => Vec::new(),
     });
     let pods = subjects.filter_map(|subject| match subject {
-        Subject::Instance { name, .. } => Some(kind_and_name_for_kubectl(name)),
+        Subject::Instance { name, .. } => Some(format!("pod/{name}")),
         Subject::Node(_) => None,
     });
     pods.chain(nodes.iter().map(|node| format!("node/{node}")))

@@ -88,7 +88,7 @@ impl<'a> SectionBuilder<'a, '_> {
         let is_under_way = hop.to > hop.from && Some(hop.to) <= report.control_plane.newest;
         // Most k0s controllers have no row in the matrix.
         let controllers = report.control_plane.instances.iter();
-        let older = controllers.filter(|it| it.from == "controlNode" && it.judged && it.minor < Some(hop.to));
+        let older = controllers.filter(|it| it.is_k0s_controller() && it.judged && it.minor < Some(hop.to));
         let older: Vec<&str> = older.map(|it| it.name.as_str()).collect();
         let on = if older.is_empty() {
             String::new()
@@ -347,7 +347,9 @@ impl<'a> SectionBuilder<'a, '_> {
         let remaining = sentences::remaining_violation_lines(&plan.remaining, NAMES).into_iter();
         notes.extend(remaining.map(|text| bad(format!("Still out of policy afterwards: {text}"))));
         let harmed = self.report.plan_facts.nodes_lagging_beyond_platform_limit();
-        notes.extend(harmed.map(|it| Note::from(sentences::lagging_nodes_warning(it, &self.pools))));
+        notes.extend(
+            harmed.map(|it| Note::from(sentences::lagging_nodes_warning(it, self.report, &self.pools))),
+        );
         notes.extend(
             sentences::note_on_optional_node_upgrades(&self.report.plan_facts, &self.pools).map(Note::from),
         );

@@ -3,7 +3,8 @@
 use jiff::Timestamp;
 
 use super::numbers::{age_phrase, count_with_noun, names};
-use crate::inventory::component::{Component, InstanceSource};
+use crate::inventory::InstanceSource;
+use crate::inventory::component::Component;
 use crate::inventory::platform::Mark;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
@@ -30,14 +31,15 @@ pub fn cluster(source: &Source) -> String {
 
 /// The second line of a report: "prod-eu · EKS · control plane 1.35.3 · 14 nodes".
 pub(crate) fn cluster_summary_line_parts(report: &Report) -> Vec<String> {
-    let taken = report
-        .source
-        .age_seconds
-        .map(|seconds| format!("taken {}", age_phrase(seconds)));
     cluster_summary_without_dump_age(report)
         .into_iter()
-        .chain(taken)
+        .chain(dump_age_phrase(report))
         .collect()
+}
+
+/// How old a dump is: "taken 3 days ago".
+pub(super) fn dump_age_phrase(report: &Report) -> Option<String> {
+    Some(format!("taken {}", age_phrase(report.source.age_seconds?)))
 }
 
 /// When a dump was taken: "dump taken 2026-11-03 09:30 UTC". A document is read later, when an age would be wrong.
@@ -202,16 +204,16 @@ pub(crate) fn instance_version_text(row: &InstanceRow) -> String {
 }
 
 /// The words for where the version of a control plane instance was read, such as "its pod" for the key `pod`.
-pub(crate) fn version_source_label(source_key: &str) -> &str {
-    match source_key {
-        "version" => "/version",
-        "told" => "--server-version",
-        "pod" => "its pod",
-        "serverNode" => "its server node",
-        "clusterOperator" => "ClusterOperator",
-        "controlNode" => "its ControlNode",
-        "assumed" => "--assume",
-        other => other,
+pub(crate) const fn version_source_label(source: InstanceSource) -> &'static str {
+    match source {
+        InstanceSource::Version => "/version",
+        InstanceSource::Given => "--server-version",
+        InstanceSource::Pod => "its pod",
+        InstanceSource::Template => "its template",
+        InstanceSource::ServerNode => "its server node",
+        InstanceSource::ClusterOperator => "ClusterOperator",
+        InstanceSource::ControlNode => "its ControlNode",
+        InstanceSource::Assumed => "--assume",
     }
 }
 

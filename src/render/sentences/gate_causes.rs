@@ -30,13 +30,13 @@ pub(in crate::render) fn describe_cause(cause: GateFailureCause<'_>, report: &Ju
                 &PoolsOfNodes::new(&report.nodes),
             ))
             .unshortened_text(),
-        GateFailureCause::StepFirst(step, _) => {
-            format!(
-                "step {} is {}",
-                step.number,
-                super::plan::step_reason_text(&step.reason)
-            )
-        }
+        GateFailureCause::StepFirst(step) => format!(
+            "step {} comes first, for {} ({})",
+            step.number,
+            super::preflight::what_must_come_first(report, step),
+            super::plan::step_reason_text(&step.reason)
+        ),
+        GateFailureCause::Refused(old) => super::preflight::refusal_text(old),
         GateFailureCause::AllLeaving => ALL_LEAVING.to_owned(),
         GateFailureCause::Drains(unchecked) => risk::what_was_not_checked_and_why(unchecked),
         GateFailureCause::UnknownPatch(rest) => unknown_patch_version_note(report, rest).unwrap_or_default(),
@@ -109,7 +109,10 @@ pub(in crate::render) fn causes_not_implied_by_verdict(
         GateFailureCause::Gap(_) => {
             report.verdict != Verdict::Unknown || report.target.is_none() && report.in_policy.is_some()
         }
-        GateFailureCause::Risk(_) | GateFailureCause::StepFirst(..) | GateFailureCause::Drains(_) => true,
+        GateFailureCause::Risk(_)
+        | GateFailureCause::StepFirst(..)
+        | GateFailureCause::Refused(_)
+        | GateFailureCause::Drains(_) => true,
         GateFailureCause::Left(_) | GateFailureCause::AllLeaving | GateFailureCause::UnknownPatch(_) => false,
     })
 }

@@ -332,7 +332,9 @@ pub(super) fn explanation_of_ready_verdict(
     let last_hop = steps.iter().rposition(|step| step.kind.moves_apiservers());
     // A step can be needed although no rule forbids the target, for example to keep a pair together.
     let is_needed = |step: &&Step| matches!(step.reason, Reason::BeforeHop { .. } | Reason::MakesWay { .. });
-    let needed = steps[..last_hop.unwrap_or(0)].iter().find(is_needed);
+    let earlier = report.steps_before_first_upgrade().map_or(&[][..], |it| it.0);
+    let needed = (steps[..last_hop.unwrap_or(0)].iter().find(is_needed))
+        .or_else(|| earlier.iter().find(|step| step.kind == StepKind::Kubelets));
     match (target.kind, needed) {
         (TargetKind::Rollback(_), _) => "no node needs a downgrade first".to_owned(),
         (TargetKind::Patch, _) => patch_upgrade_progress_text(report),

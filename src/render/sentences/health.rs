@@ -43,7 +43,7 @@ pub(in crate::render) fn missing_components_phrase(missing: &MissingStaticPods) 
 /// The kubectl command for a container's log, which in a crash loop is that of the last run. If the container never
 /// started, the command shows the pod's events.
 pub(in crate::render) fn log_command(container: &UnhealthyContainer, kubectl_flags: &str) -> String {
-    let pod = shell_word(&kind_and_name_for_kubectl(&container.pod));
+    let pod = shell_word(&kind_and_name_for_kubectl(&container.pod, container.is_template));
     let namespace = shell_word(container.namespace.as_deref().unwrap_or(COMPONENT_NAMESPACE));
     if container.has_log {
         format!(

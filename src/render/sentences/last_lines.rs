@@ -9,6 +9,7 @@ use super::pools::PoolsOfNodes;
 use super::progress::is_target_refused_as_already_running;
 use super::under_way::is_current_warning_or_blocker;
 use super::waivers::{expired_waiver_sentences, waivers_in_force};
+use crate::hints::Choice;
 use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, Verdict};
@@ -180,7 +181,10 @@ pub(crate) fn flags_to_plan_fixing_current_skew(report: &Judgement) -> Option<St
     let is_repair = report.target.is_none()
         && today.peek().is_some()
         && today.all(|it| matches!(it.evidence, Evidence::Behind(_) | Evidence::Pair(_)));
-    is_repair.then(|| format!("--target {minor} --allow-reached"))
+    // Otherwise the plan would also upgrade the nodes that are within policy.
+    let fewest =
+        (report.is_lockstep_usual).then(|| format!(" {}", report.choices.hint(Choice::FinishNodes(false))));
+    is_repair.then(|| format!("--target {minor} --allow-reached{}", fewest.unwrap_or_default()))
 }
 
 /// For a run without a target: the advice to replace the workers whose kubelets are too new, and to leave the control
@@ -237,7 +241,10 @@ pub(in crate::render) fn next_command_hints(report: &Judgement, omits_info_findi
         _ if has_steps => Some("Commands: -o runbook".to_owned()),
         _ if report.reached().is_some() => None,
         _ if is_target_refused_as_already_running(report) => {
-            Some("After an upgrade: --verify · In a pipeline: --allow-reached".to_owned())
+            let verify = report.choices.hint(Choice::Verify);
+            Some(format!(
+                "After an upgrade: {verify} · In a pipeline: --allow-reached"
+            ))
         }
         // The first line has the command already.
         (None, Some(true), _) if is_next_minor_blocked(report) => None,

@@ -64,8 +64,8 @@ pub(super) use cluster::{cluster_read_at_text, cluster_summary_without_dump_age,
 pub(crate) use first_line::{headline_and_overflow_lines, summary_lines, verdict_line};
 pub(super) use first_line::{summary_text_for_json, unshortened_headline};
 pub(super) use gap::{
-    advice_to_add_version_json, command_to_complete_dump, gap_texts_with_kubectl_flags,
-    is_explained_in_headline_or_footer, reason_with_report_specific_advice,
+    EXCLUDE_UPGRADED_HOSTS, advice_to_add_version_json, command_to_complete_dump,
+    gap_texts_with_kubectl_flags, is_explained_in_headline_or_footer, reason_with_report_specific_advice,
 };
 pub(crate) use gap::{gap_texts_for_report, sentence_above_grant_commands};
 #[cfg(feature = "server")]

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::numbers::{count_with_noun, n_more_phrase, names};
 use super::pools::PoolsOfNodes;
+use crate::hints::Choice;
 use crate::inventory::component::Component;
 use crate::inventory::gap::GapReason;
 use crate::plan::facts::{LostWhenLagging, NodesLeftTooFarBehind, PlanFacts, PlatformUpgradedNodes};
@@ -211,25 +212,41 @@ pub(super) fn platform_name_and_upgrade_verb(upgraded_nodes: &PlatformUpgradedNo
 }
 
 /// The warning that the plan leaves nodes further behind than their platform can handle, with the flag that avoids it.
-pub(crate) fn lagging_nodes_warning(lagging: &NodesLeftTooFarBehind, pools: &PoolsOfNodes<'_>) -> String {
-    let who = pools.phrase_for_nodes(&lagging.nodes);
-    match lagging.loses {
-        LostWhenLagging::InPlaceUpgrade => format!(
-            "This plan leaves {who} two or more minor versions behind, where a worker must be replaced to be \
-             upgraded. To upgrade in place: --lockstep"
-        ),
-        LostWhenLagging::Scaling => format!(
-            "This plan leaves {who} behind the control plane, where a MachineSet with kubeadm bootstrap creates no \
-             machine. To keep that short: --lockstep"
-        ),
-        LostWhenLagging::Talosctl => format!(
-            "This plan leaves {who} two or more minor versions behind, where each node must be upgraded manually. \
-             To let talosctl do it: --lockstep"
-        ),
-        LostWhenLagging::SingleMinors => format!(
-            "This plan leaves {who} two or more minor versions behind, where an agent's upgrade would skip a minor \
-             version, against the vendor's advice. To avoid that: --lockstep"
-        ),
+pub(crate) fn lagging_nodes_warning(
+    lagging: &NodesLeftTooFarBehind,
+    report: &Report,
+    pools: &PoolsOfNodes<'_>,
+) -> String {
+    let purpose = match lagging.loses {
+        LostWhenLagging::InPlaceUpgrade => "To upgrade in place",
+        LostWhenLagging::Scaling => "To keep that short",
+        LostWhenLagging::Talosctl => "To let talosctl do it",
+        LostWhenLagging::SingleMinors => "To avoid that",
+    };
+    format!(
+        "This plan leaves {} {}. {purpose}: {}",
+        pools.phrase_for_nodes(&lagging.nodes),
+        where_lagging_nodes_are_left(lagging.loses),
+        report.choices.hint(Choice::Lockstep(true))
+    )
+}
+
+/// How far behind a node loses something on its platform, and what. The words follow "leaves pool gpu".
+pub(super) const fn where_lagging_nodes_are_left(loses: LostWhenLagging) -> &'static str {
+    match loses {
+        LostWhenLagging::InPlaceUpgrade => {
+            "two or more minor versions behind, where a worker must be replaced to be upgraded"
+        }
+        LostWhenLagging::Scaling => {
+            "behind the control plane, where a MachineSet with kubeadm bootstrap creates no machine"
+        }
+        LostWhenLagging::Talosctl => {
+            "two or more minor versions behind, where each node must be upgraded manually"
+        }
+        LostWhenLagging::SingleMinors => {
+            "two or more minor versions behind, where an agent's upgrade would skip a minor version, against the \
+             vendor's advice"
+        }
     }
 }
 

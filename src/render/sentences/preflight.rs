@@ -1,5 +1,8 @@
 //! The answer of `--preflight`: its first line, what GO leaves open, and what to do after STOP.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::cluster::dump_age_phrase;
 use super::finding::title;
 use super::gap::brief_missing_data_reason;
 use super::headline::{
@@ -8,28 +11,34 @@ use super::headline::{
     why_gap_leaves_verdict_unknown,
 };
 use super::line::{Headline, HeadlineClause};
-use super::numbers::count_with_noun;
+use super::numbers::{count_with_noun, names};
 use super::objections::control_plane_risk_clause;
+use super::plan::where_lagging_nodes_are_left;
 use super::pools::PoolsOfNodes;
 use super::progress::target_already_runs_phrase;
 use super::risk;
 use super::verdict::{assumed, excluded_nodes_text};
 use super::waivers::lines_of_waivers_in_force;
+use crate::advice::{Advice, OldKubelets, StepAdvice};
+use crate::hints::Choice;
 use crate::inventory::gap::{Capability, Gap};
-use crate::plan::steps::{Reason, Step};
+use crate::inventory::version::Minor;
+use crate::plan::steps::{Reason, Step, StepKind};
 use crate::report::{
     FindingRow, GateFailureCause, Judgement, PreflightAnswer, Severity, UpgradeOutcome, Verdict,
 };
-use crate::risks::Risk;
+use crate::risks::{PreflightStop, Risk};
 
 /// How many risks of each kind the first line of a failed `--preflight` names.
 const NAMED_RISKS: usize = 2;
 
 /// The first line of `--preflight`: "GO for 1.37: …" or "STOP for 1.37: …". `None` without that flag.
 pub(super) fn preflight_line(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Option<Headline> {
-    let (word, clauses) = match report.preflight_answer()? {
-        PreflightAnswer::Go => ("GO", clauses_for_passed_preflight(report, pools)),
-        PreflightAnswer::Stop => ("STOP", clauses_for_failed_preflight(report, pools)),
+    let answer = report.preflight_answer()?;
+    let word = answer.word();
+    let clauses = match answer {
+        PreflightAnswer::Go => clauses_for_passed_preflight(report, pools),
+        PreflightAnswer::Stop => clauses_for_failed_preflight(report, pools),
     };
     let target = report.target.as_ref().map(|target| target.text.as_str());
     let target = target.or(report.reached()).unwrap_or_default();
@@ -49,9 +58,13 @@ fn control_plane_runs_target(report: &Judgement) -> bool {
 fn clauses_for_passed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Vec<HeadlineClause> {
     let state = match &report.target {
         _ if control_plane_runs_target(report) => Some(target_already_runs_phrase(report)),
-        Some(target) if report.verdict == Verdict::Ready => {
-            Some(explanation_of_ready_verdict(report, target, pools))
-        }
+        Some(target) if report.verdict == Verdict::Ready => Some(match report.steps_before_first_upgrade() {
+            Some(([_, ..], _)) if report.is_upgrade_under_way() => {
+                "finish the upgrade that is under way".to_owned()
+            }
+            Some(([first, ..], _)) => format!("the step for {} may wait", what_step_upgrades(first, pools)),
+            _ => explanation_of_ready_verdict(report, target, pools),
+        }),
         _ => None,
     };
     let is_unfinished = control_plane_runs_target(report) && report.outcome == UpgradeOutcome::Unfinished;
@@ -62,6 +75,7 @@ fn clauses_for_passed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
             report.verdict == Verdict::Blocked,
             "waivers accept what blocks it",
         ),
+        (control_plane_runs_target(report), "no later version was checked"),
         (lacks_data, "--allow-incomplete excuses what was not assessed"),
     ];
     let remarks = remarks.into_iter().filter(|it| it.0).map(|it| it.1.to_owned());
@@ -82,8 +96,11 @@ struct PreflightFailureCauses<'a> {
     unhealthy: Vec<&'a Risk>,
     /// The findings that fail `--preflight`, except the one that the target skips a minor version.
     findings: Vec<&'a FindingRow>,
-    /// A step that the control plane upgrade needs, although no finding says so.
+    /// A step that the plan has before the control plane upgrade, although no blocker says so.
     step_first: Option<&'a Step>,
+    refused: Option<&'a OldKubelets>,
+    /// The risks for which the upgrade is known to fail or do harm.
+    stopping_risks: Vec<&'a Risk>,
     gaps: Vec<&'a Gap>,
     /// The risks that fail `--preflight` only with `--fail-on-risk`.
     other_risks: Vec<&'a Risk>,
@@ -94,14 +111,18 @@ impl<'a> PreflightFailureCauses<'a> {
         let mut causes = Self::default();
         for cause in report.gate_failure_causes() {
             match cause {
-                GateFailureCause::Risk(own) if own.fails_preflight_check() => causes.unhealthy.push(own),
+                GateFailureCause::Risk(own) if own.preflight_stop() == PreflightStop::Always => {
+                    causes.unhealthy.push(own);
+                }
+                GateFailureCause::Risk(own) if own.stops_preflight => causes.stopping_risks.push(own),
+                GateFailureCause::Refused(old) => causes.refused = Some(old),
                 GateFailureCause::Risk(own) => causes.other_risks.push(own),
                 GateFailureCause::Finding(own)
                     if report.path_if_finding_fails_on_skipped_minors(own).is_none() =>
                 {
                     causes.findings.push(own);
                 }
-                GateFailureCause::StepFirst(step, _) => causes.step_first = Some(step),
+                GateFailureCause::StepFirst(step) => causes.step_first = Some(step),
                 GateFailureCause::Gap(own) => causes.gaps.push(own),
                 _ => {}
             }
@@ -116,7 +137,7 @@ impl<'a> PreflightFailureCauses<'a> {
 
 /// The minor version that the control plane must reach before the target, if `--preflight` fails because the target skips
 /// it.
-fn first_skipped_minor(report: &Judgement) -> Option<crate::Minor> {
+fn first_skipped_minor(report: &Judgement) -> Option<Minor> {
     report
         .path_if_gate_fails_on_skipped_minors()?
         .minors
@@ -137,6 +158,8 @@ fn clauses_for_failed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
         risks.iter().take(NAMED_RISKS).map(clause).collect()
     };
     let mut clauses = of_risks(&causes.unhealthy);
+    clauses.extend(of_risks(&causes.stopping_risks));
+    clauses.extend(causes.refused.map(|old| refusal_text(old).into()));
     let skip = first_skipped_minor(report);
     clauses.extend(skip.map(|first| format!("{first} must come first, and may not be skipped").into()));
     match causes.findings.first() {
@@ -150,7 +173,7 @@ fn clauses_for_failed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
         }
         None => {}
     }
-    let step_first = causes.step_first.map(|step| what_step_upgrades(step, pools));
+    let step_first = causes.step_first.map(|step| what_must_come_first(report, step));
     clauses.extend(step_first.map(|who| format!("upgrade {who} first").into()));
     if let Some(first) = causes.gaps.first() {
         let main = missing_data_named_in_headline(report).filter(|gap| causes.gaps.contains(gap));
@@ -162,22 +185,20 @@ fn clauses_for_failed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
     clauses
 }
 
-/// The lines below the answer GO of `--preflight`: a step that the plan does first, the risks up to the control
-/// plane upgrade, what was not assessed, and the waivers, exclusions and assumptions.
+/// The lines below the answer GO of `--preflight`: the age of a dump, the risks up to the control plane upgrade,
+/// what was not assessed, and the waivers, exclusions and assumptions.
 pub(in crate::render) fn notes_for_passed_preflight(report: &Judgement) -> Vec<String> {
     let steps = report
         .plan_including_patch_steps()
         .map_or(&[][..], |plan| &plan.steps);
     let upgrade = steps.iter().rfind(|step| step.kind.moves_apiservers());
     let upgrade = upgrade.map_or(0, |step| step.number);
-    let is_due = |own: &&Risk| {
-        own.fails_preflight_check() || own.steps().first().is_none_or(|&first| first <= upgrade)
-    };
+    let is_due =
+        |own: &&Risk| own.stops_preflight || own.steps().first().is_none_or(|&first| first <= upgrade);
     let (due, later): (Vec<&Risk>, Vec<&Risk>) = report.risks().iter().partition(is_due);
-    let risks = due.into_iter().map(|own| {
-        let accepted = if own.is_accepted() { " (accepted)" } else { "" };
-        format!("risk{accepted}: {} ({})", risk::title(own), own.key())
-    });
+    let risks = due
+        .into_iter()
+        .map(|own| format!("{} ({})", risk::labelled_title(own), own.key()));
     let later = (!later.is_empty()).then(|| {
         format!(
             "{} in later steps: --details",
@@ -191,26 +212,57 @@ pub(in crate::render) fn notes_for_passed_preflight(report: &Judgement) -> Vec<S
             brief_missing_data_reason(&gap.reason)
         )
     });
-    (note_on_optional_step_before_upgrade(report).into_iter())
-        .chain(risks.chain(later).chain(gaps))
-        .chain(report.unchecked().iter().map(risk::what_was_not_checked_and_why))
-        .chain(lines_of_waivers_in_force(report))
-        .chain(report.excluded.iter().map(excluded_nodes_text))
-        .chain(report.assumed.iter().map(assumed))
-        .collect()
+    (dump_age_phrase(report)
+        .map(|age| format!("dump {age}"))
+        .into_iter())
+    .chain(risks.chain(later).chain(gaps))
+    .chain(report.unchecked().iter().map(risk::what_was_not_checked_and_why))
+    .chain(lines_of_waivers_in_force(report))
+    .chain(report.excluded.iter().map(excluded_nodes_text))
+    .chain(report.assumed.iter().map(assumed))
+    .collect()
 }
 
-/// The line below GO for a step that a plan in lockstep does first, although the policy lets it wait. The check cannot
-/// know which plan its reader follows, and the later steps of a runbook that has this step rely on it.
-fn note_on_optional_step_before_upgrade(report: &Judgement) -> Option<String> {
-    let (earlier, _) = report.steps_before_first_upgrade()?;
-    let step = (earlier.iter())
-        .find(|step| step.moves_kubelets() && matches!(step.reason, Reason::FinishNodes { .. }))?;
-    let who = what_step_upgrades(step, &PoolsOfNodes::new(&report.nodes));
-    Some(format!(
-        "not done: the plan first upgrades {who} to {}. If your runbook has that step, do not skip it",
-        step.to
-    ))
+/// The nodes or the component for which `--preflight` stops at this step.
+pub(super) fn what_must_come_first(report: &Judgement, step: &Step) -> String {
+    let (pools, open) = (
+        PoolsOfNodes::new(&report.nodes),
+        report.nodes_without_excuse(step),
+    );
+    if step.kind == StepKind::Kubelets && !open.is_empty() {
+        pools.phrase_for_nodes(&open)
+    } else {
+        what_step_upgrades(step, &pools)
+    }
+}
+
+/// The line after STOP that says what the upgrade does to all that this step should have moved, and the one that says how to
+/// go on without the step, if the policy allows that.
+fn advice_on_leaving_step_out(report: &Judgement, step: &Step) -> (String, Option<String>) {
+    let is_optional = |node: &&String| report.plan_facts.may_stay.binary_search(node).is_ok();
+    let open = report.nodes_without_excuse(step);
+    let may_stay = matches!(step.reason, Reason::FinishNodes { .. })
+        || step.kind == StepKind::Kubelets && !open.is_empty() && open.iter().all(is_optional);
+    let loses = report.platform_spec().habits.lagging_workers;
+    let left = match (&step.reason, loses.filter(|_| step.kind == StepKind::Kubelets)) {
+        (_, Some(loses)) if may_stay => where_lagging_nodes_are_left(loses),
+        (Reason::MendToday { .. }, _) if !may_stay => "out of policy, and further behind",
+        (Reason::BeforeHop { hop, .. }, _)
+            if !may_stay && Some(*hop) == report.control_plane.newest.map(Minor::next) =>
+        {
+            "out of policy"
+        }
+        _ => "further behind than the plan expects",
+    };
+    let fewest = Choice::FinishNodes(false);
+    let way_out = (may_stay && !report.choices.has(fewest)).then(|| {
+        format!(
+            "The policy does not require them. To go on without them: {}",
+            report.choices.hint(fewest)
+        )
+    });
+    let loss = format!("It would leave {} {left}.", what_must_come_first(report, step));
+    (loss, way_out)
 }
 
 /// The sentence that says how to accept this risk with a waiver, for a broken control plane that only the upgrade can
@@ -222,15 +274,66 @@ fn advice_to_waive_risk(found_risk: &Risk) -> String {
     )
 }
 
+/// Why kubeadm refuses the upgrade.
+pub(super) fn refusal_text(old: &OldKubelets) -> String {
+    format!(
+        "kubeadm refuses it while a kubelet is older than {}: {}",
+        old.oldest_accepted,
+        names(&old.nodes, 3)
+    )
+}
+
 /// The note below a risk in a runbook: that the preflight check stops for this risk, and how to accept it. `None` if
-/// the check does not stop for it.
-pub(in crate::render) fn note_if_risk_fails_preflight(found_risk: &Risk) -> Option<String> {
-    (found_risk.fails_preflight_check() && !found_risk.is_accepted()).then(|| {
-        format!(
-            "The preflight check stops for this risk. {}",
-            advice_to_waive_risk(found_risk)
-        )
-    })
+/// no check stops for it. `step` is the one in which the risk stands.
+pub(in crate::render) fn note_if_risk_fails_preflight(
+    found_risk: &Risk,
+    advice: &Advice,
+    step: Option<&StepAdvice>,
+) -> Option<String> {
+    let stop = found_risk.preflight_stop();
+    let is_checked = match stop {
+        PreflightStop::Always | PreflightStop::AnyUpgrade => advice.has_preflight_check,
+        PreflightStop::OwnUpgrade => step.is_some_and(|it| it.has_preflight_check),
+        PreflightStop::Never => false,
+    };
+    let waiver = if stop == PreflightStop::Always {
+        format!(" {}", advice_to_waive_risk(found_risk))
+    } else if found_risk.has_traceless_remedy() {
+        " A remedy that the cluster does not show needs the waiver that STOP prints. Save it in a file, and print the \
+         runbook again with --accept FILE."
+            .to_owned()
+    } else {
+        String::new()
+    };
+    (is_checked && !found_risk.is_accepted())
+        .then(|| format!("The preflight check stops for this risk.{waiver}"))
+}
+
+/// The lines after STOP for these risks of the upgrade: their remedy comes first, and those whose remedy may leave no trace
+/// get a waiver to paste.
+fn advice_on_stopping_risks(report: &Judgement, risks: &[&Risk]) -> Vec<String> {
+    let mut lines = Vec::from_iter(
+        (!risks.is_empty()).then(|| "Remove the risk first. Add --details to see how.".to_owned()),
+    );
+    let mut waivers: BTreeMap<&str, BTreeSet<&String>> = BTreeMap::new();
+    for own in risks.iter().filter(|it| it.has_traceless_remedy()) {
+        waivers.entry(own.key()).or_default().extend(&own.open_nodes);
+    }
+    if let Some(until) = report.waiver_date.filter(|_| !waivers.is_empty()) {
+        lines.push(
+            "If the cluster does not show your remedy, save this in a file, and add --accept FILE:"
+                .to_owned(),
+        );
+        lines.extend(waivers.into_iter().map(|(key, nodes)| {
+            let quoted: Vec<String> = nodes
+                .into_iter()
+                .map(|it| serde_json::Value::from(it.as_str()).to_string())
+                .collect();
+            let nodes = (!quoted.is_empty()).then(|| format!("nodes: [{}], ", quoted.join(", ")));
+            format!("- {{key: {key}, {}until: {until}}}", nodes.unwrap_or_default())
+        }));
+    }
+    lines
 }
 
 /// What to do after `--preflight` answers STOP, with a line for each kind of cause. Empty if it answers GO, and without
@@ -241,6 +344,11 @@ pub(in crate::render) fn advice_for_failed_preflight(report: &Judgement) -> Vec<
     }
     let causes = PreflightFailureCauses::of(report);
     let mut lines = vec!["Do not start the upgrade.".to_owned()];
+    let (loss, way_out) = causes
+        .step_first
+        .map(|step| advice_on_leaving_step_out(report, step))
+        .unzip();
+    lines.extend(loss);
     if !causes.unhealthy.is_empty() {
         lines.push(
             "Repair the control plane first. If a part of it has only just restarted, retry in a minute."
@@ -256,6 +364,12 @@ pub(in crate::render) fn advice_for_failed_preflight(report: &Judgement) -> Vec<
         lines.extend(waivers);
     }
     lines.extend(advice_on_steps_to_do_first(report, &causes));
+    lines.extend(way_out.flatten());
+    lines.extend(
+        causes
+            .refused
+            .map(|_| "First upgrade or remove those nodes. Add -o runbook to see how.".to_owned()),
+    );
     if causes.findings.iter().any(|finding| finding.steps.is_empty()) {
         lines.push("Fix the findings that no step resolves. Add --details to see how.".to_owned());
     }
@@ -272,6 +386,7 @@ pub(in crate::render) fn advice_for_failed_preflight(report: &Judgement) -> Vec<
     if !causes.other_risks.is_empty() {
         lines.push("Remove the risks, or accept them with a waiver. Add --details to see how.".to_owned());
     }
+    lines.extend(advice_on_stopping_risks(report, &causes.stopping_risks));
     lines
 }
 

@@ -7,7 +7,6 @@ use super::line::HeadlineClause;
 use super::numbers::{count_with_noun, names, numbers_as_ranges, of};
 use crate::advice::EtcdPatchBy;
 use crate::inventory::component::COMPONENT_NAMESPACE;
-use crate::inventory::daemon_set::kind_and_name_for_kubectl;
 use crate::inventory::extras::{BudgetOperator, ExtraList};
 use crate::inventory::gap::RbacGrant;
 use crate::inventory::health::{OperatorState, UnhealthyOperator};
@@ -31,6 +30,12 @@ pub(crate) fn title(risk: &Risk) -> String {
     }
 }
 
+/// The [`title`] after "risk: ", or after "risk (accepted): ".
+pub(in crate::render) fn labelled_title(risk: &Risk) -> String {
+    let accepted = if risk.is_accepted() { " (accepted)" } else { "" };
+    format!("risk{accepted}: {}", title(risk))
+}
+
 /// The title of a risk `control-plane/not-ready`, which also fits into the first line of a report.
 fn control_plane_health_risk_title(risk: &Risk) -> Option<String> {
     Some(match (&risk.evidence, risk.nodes()) {
@@ -40,6 +45,9 @@ fn control_plane_health_risk_title(risk: &Risk) -> Option<String> {
         }
         (Evidence::ControllerDown, [host]) => format!("controller {host} does not run"),
         (Evidence::ControllerDown, hosts) => format!("controllers {} do not run", names(hosts, NAMES)),
+        (Evidence::EtcdWithoutVote, nodes) => {
+            format!("etcd on {} has no vote (EtcdIsVoter=False)", names(nodes, NAMES))
+        }
         (Evidence::Missing(own), nodes) => {
             format!("{} on {}", missing_components_phrase(own), names(nodes, NAMES))
         }
@@ -78,13 +86,6 @@ fn worker_health_risk_title(risk: &Risk) -> Option<String> {
             )),
             NotReady::AfterUpgrade => are("NotReady"),
         },
-        Evidence::KubeProxy { first, .. } if nodes.is_empty() => {
-            format!(
-                "kube-proxy in {} {}",
-                kind_and_name_for_kubectl(&first.pod),
-                container_problem_text(first)
-            )
-        }
         Evidence::KubeProxy { first, .. } if nodes.len() == 1 => {
             format!("kube-proxy on {named} {}", container_problem_text(first))
         }
@@ -200,6 +201,7 @@ pub(in crate::render) fn title_without_nodes(risk: &Risk) -> String {
             }
         }
         Evidence::ControlPlaneNodeNotReady => "A control plane node is NotReady".to_owned(),
+        Evidence::EtcdWithoutVote => "etcd has a member without a vote".to_owned(),
         Evidence::ControllerDown => "A k0s controller does not run".to_owned(),
         Evidence::Missing(own) => format!("{} on a control plane node", missing_components_phrase(own)),
         Evidence::NotRunning { name, container } => match container {
@@ -289,7 +291,7 @@ pub(super) fn headline_clause(risk: &Risk) -> HeadlineClause {
 
 /// The text to search for, to find out whether a line mentions this risk: its [`title`] without the first letter, which
 /// the line may have in either case.
-pub(super) fn title_fragment_for_searching(risk: &Risk) -> String {
+pub(in crate::render) fn title_fragment_for_searching(risk: &Risk) -> String {
     title(risk).chars().skip(1).collect()
 }
 
@@ -395,6 +397,10 @@ pub(crate) fn remediation(risk: &Risk) -> String {
             format!("Repair these nodes before {step}, so that the control plane keeps serving while another node restarts.")
         }
         Evidence::ControllerDown => START_CONTROLLER.to_owned(),
+        Evidence::EtcdWithoutVote => format!(
+            "The reason of that Node condition says whether the member is unhealthy, still joining, or no member. Repair it \
+             before {step}: a restart of another server can cost etcd its quorum."
+        ),
         Evidence::Missing(own) => format!(
             "On that node, look at {}: the kubelet removes a static pod whose manifest it cannot read. Bring it back \
              before {step}.",
@@ -590,6 +596,7 @@ pub(crate) fn command_to_verify_risk(risk: &Risk, kubectl_flags: &str) -> Option
         | Evidence::KubeProxy { first: container, .. } => log_command(container, kubectl_flags),
         Evidence::NotRunning { container: None, .. }
         | Evidence::ControlPlaneNodeNotReady
+        | Evidence::EtcdWithoutVote
         | Evidence::NoKubeProxy
         | Evidence::NotReady(_) => describe_node_command(risk.nodes().first()?, kubectl_flags),
         Evidence::ControllerDown => format!("kubectl get leases -n {LEASE_NAMESPACE}{kubectl_flags}"),

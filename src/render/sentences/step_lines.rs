@@ -176,13 +176,26 @@ pub(in crate::render) fn control_plane_upgrade_warnings(report: &Judgement, step
     is_final.into_iter().chain(nodes).collect()
 }
 
+/// Why a step upgrades this pool, and whether it replaces machines for that.
+fn remarks_on_pool_upgrade(pool: &PoolMove) -> String {
+    let replaced = match pool.replaced {
+        0 => String::new(),
+        1 if pool.nodes() == 1 => "replaces the machine".to_owned(),
+        all if all == pool.nodes() => "replaces the machines".to_owned(),
+        some => format!("replaces {}", count_with_noun(some, "machine")),
+    };
+    let mut remarks = vec![why_pool_is_upgraded(pool), replaced];
+    remarks.retain(|it| !it.is_empty());
+    remarks.join("; ")
+}
+
 fn plan_lines_for_pools(mut pools: Vec<&PoolMove>, no_pool_label: &str) -> Vec<StepLine> {
     let shares_lines = pools.len() > OWN_LINES;
     pools.sort_by_key(|pool| pool.urgency_sort_key());
     let keyed = pools.into_iter().map(|pool| {
         let own = (!shares_lines || pool.name().is_none()).then_some(pool.name());
         (
-            (pool_version_change_text(pool), why_pool_is_upgraded(pool), own),
+            (pool_version_change_text(pool), remarks_on_pool_upgrade(pool), own),
             pool,
         )
     });

@@ -57,7 +57,7 @@ impl<'a> UpgradeUnderWay<'a> {
         let own = report.control_plane.instances.iter();
         let own = own.filter(|it| it.component != Component::CloudControllerManager);
         let mut hosts = group_by_key_in_first_seen_order(own.filter_map(|it| {
-            let controller = (it.from == "controlNode").then_some(it.name.as_str());
+            let controller = it.is_k0s_controller().then_some(it.name.as_str());
             Some((
                 it.node.as_deref().or(controller)?,
                 (it.component, is_upgraded(it)),

@@ -128,7 +128,7 @@ fn write_control_plane(page: &mut TerminalWriter<'_>, report: &Report) -> io::Re
     let checked = instances.iter().filter(|row| row.judged || row.version.is_none());
     let mut minors = checked.map(|row| row.emulated_minor.or(row.minor));
     let is_even = minors.all(|minor| minor == report.control_plane.oldest);
-    let has_controllers = instances.iter().any(is_k0s_controller);
+    let has_controllers = instances.iter().any(InstanceRow::is_k0s_controller);
     if instances.is_empty() || (is_even && !has_controllers && !page.style.details) {
         return Ok(());
     }
@@ -139,7 +139,7 @@ fn write_control_plane(page: &mut TerminalWriter<'_>, report: &Report) -> io::Re
             let on = host_of(row).map_or_default(|node| format!(" on {node}"));
             let (version, from) = (
                 sentences::instance_version_text(row),
-                sentences::version_source_label(row.from),
+                sentences::version_source_label(row.source),
             );
             page.write_line(
                 2,
@@ -160,16 +160,10 @@ fn write_control_plane(page: &mut TerminalWriter<'_>, report: &Report) -> io::Re
     Ok(())
 }
 
-/// Whether the control plane instance is a k0s controller. Most have no Node object, so the table of nodes does not show
-/// them.
-fn is_k0s_controller(row: &InstanceRow) -> bool {
-    row.from == "controlNode"
-}
-
 fn host_of(row: &InstanceRow) -> Option<&str> {
     row.node
         .as_deref()
-        .or(is_k0s_controller(row).then_some(row.name.as_str()))
+        .or(row.is_k0s_controller().then_some(row.name.as_str()))
 }
 
 /// The components of these instances, and their hosts: `kube-apiserver ×2, kube-scheduler on cp-1, cp-2`.

@@ -166,7 +166,7 @@ fn write_plan_step_details(view: &DrawContext<'_>, plan: &Plan, row: usize, page
         page.push_text(&sentences::plan_heading(plan, &report.plan_facts), None);
         let pools = sentences::PoolsOfNodes::new(&report.nodes);
         let lagging_nodes_warning = (report.plan_facts.nodes_lagging_beyond_platform_limit())
-            .map(|it| sentences::lagging_nodes_warning(it, &pools));
+            .map(|it| sentences::lagging_nodes_warning(it, report, &pools));
         for line in sentences::possible_extra_node_upgrades(report, plan)
             .chain(lagging_nodes_warning)
             .chain(sentences::note_on_optional_node_upgrades(
@@ -243,7 +243,7 @@ fn write_control_plane_instance_details(
     page.push_heading(&format!("{} {}", one.component, one.name));
     page.push_field("version", &sentences::instance_version_text(one), None);
     page.push_field("node", one.node.as_deref().unwrap_or("-"), None);
-    page.push_field("read from", sentences::version_source_label(one.from), None);
+    page.push_field("read from", sentences::version_source_label(one.source), None);
     page.push_field("image", one.image.as_deref().unwrap_or(""), None);
     write_findings(report, findings_of_instance(view, instance_index), true, page);
     let moved = view

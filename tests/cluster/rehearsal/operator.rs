@@ -70,8 +70,12 @@ fn minor_after(text: &str, words: &str) -> Option<u16> {
     number.get(..2)?.parse().ok()
 }
 
+/// Whether it waits for a change. The wait that stops a block which is pasted too early only looks, like the preflight check.
 fn is_wait(call: &[String]) -> bool {
-    call.starts_with(&["kubectl", "skew", "wait"].map(String::from))
+    let only_looks = call
+        .array_windows()
+        .any(|[flag, value]| flag == "--timeout" && value == "0");
+    call.starts_with(&["kubectl", "skew", "wait"].map(String::from)) && !only_looks
 }
 
 /// Whether it is the wait for two other control-plane hosts, with which the block of the third begins.
@@ -162,6 +166,7 @@ impl Operator {
                 .iter()
                 .any(|call| is_wait(call) && !checks_other_hosts(call));
             let restarts_nothing = [
+                "Back up ",
                 "Check ",
                 "Save ",
                 "Switch ",

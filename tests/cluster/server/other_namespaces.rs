@@ -139,10 +139,12 @@ fn a_live_run_its_saved_file_and_a_dump_of_all_namespaces_agree() {
         assert_eq!((answer(&live), live.gaps()), (answer(&dump), vec![]), "{name}");
         assert_eq!(live.findings(), dump.findings(), "{name}");
 
-        // The shipped role lists no pod outside kube-system, so the template counts.
+        // The shipped role lists no pod outside kube-system, so the template of a manager counts.
         cluster.add(kube_system_reader("shipped"));
         cluster.add(grant("shipped", None, "apps", "daemonsets"));
-        let live = live_and_saved(&cluster, &cluster.user("shipped"), name);
+        let user = cluster.user("shipped");
+        grant_pods_of_kube_proxy(&mut cluster, &user, name);
+        let live = live_and_saved(&cluster, &user, name);
         assert_eq!((answer(&live), live.gaps()), (answer(&dump), vec![]), "{name}");
     }
 }
@@ -162,11 +164,21 @@ fn a_role_without_daemon_sets_keeps_its_verdict_until_it_is_granted_them() {
         assert_eq!(live.gaps(), [("versions", false, vec!["daemonsets"])], "{name}");
 
         run_grant(&mut cluster, &live);
+        grant_pods_of_kube_proxy(&mut cluster, &user, name);
         assert_eq!(
             answer(&skew(&user).report()),
             answer(&dumped(&cluster, "-A")),
             "{name}"
         );
+    }
+}
+
+/// The one kube-proxy of these clusters that counts is unknown without its pods.
+fn grant_pods_of_kube_proxy(cluster: &mut Scenario<'_>, user: &Kubeconfig, name: &str) {
+    if name == "an old kube-proxy" {
+        let report = live_and_saved(cluster, user, name);
+        assert_eq!(report.verdict(), ("unknown", Some(2)));
+        run_grant(cluster, &report);
     }
 }
 
@@ -257,9 +269,10 @@ fn a_watch_and_a_wait_follow_such_a_daemon_set() {
 }
 
 #[test]
-fn a_wait_does_not_end_because_the_daemon_sets_are_suddenly_refused() {
+fn neither_a_wait_nor_a_watch_ends_because_the_daemon_sets_are_suddenly_refused() {
     let own = daemon_set((OUTSIDE, "add-on"), &["w-1"], &format!("{PROXY}:v1.33.2"), &[]);
     let mut reader = kube_system_reader("revoked");
+    reader.extend(grant("revoked", Some(OUTSIDE), "", "pods"));
     for role in reader.iter_mut().filter(|it| it.kind().ends_with("Role")) {
         role.json["rules"][0]["verbs"] = json!(["list", "watch"]);
     }
@@ -269,7 +282,15 @@ fn a_wait_does_not_end_because_the_daemon_sets_are_suddenly_refused() {
         .args(["wait", "kube-proxy=1.37"])
         .start();
     wait.until(|it| it.stdout().contains("1 of 2 kube-proxies run 1.37"));
+    let mut watch = skew(&cluster.user("revoked"))
+        .args(["--until=ready", "-ojson"])
+        .start();
+    let mut shows =
+        |verdict: &str| watch.until(|it| it.documents().last().is_some_and(|it| it["verdict"] == verdict));
+    shows("blocked");
     cluster.api().delete(&revoked);
+    shows("unknown");
+    assert_eq!(watch.interrupt(), Some(130));
     wait.until_stderr("the DaemonSets can no longer be read");
     wait.until(|it| {
         it.stdout()

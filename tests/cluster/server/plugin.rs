@@ -171,7 +171,7 @@ fn the_commands_of_the_readme_run_as_printed() {
     let folder = tempfile::tempdir().unwrap();
     let lines = include_str!("../../../README.md").lines();
     let commands: Vec<&str> = lines.filter(|line| line.starts_with("kubectl skew")).collect();
-    assert_eq!(commands.len(), 7);
+    assert_eq!(commands.len(), 8);
     for command in commands {
         let line = format!("cd '{}' && {command}", folder.path().display());
         let outcome = Program::shell(&line, &cluster.admin()).run();

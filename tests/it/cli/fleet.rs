@@ -281,7 +281,7 @@ fn cells<const N: usize>(sheet: &str, columns: [usize; N]) -> Vec<[String; N]> {
 }
 
 #[test]
-fn csv_has_an_empty_cell_for_no_value_and_good_until_at_the_end() {
+fn csv_has_an_empty_cell_for_no_value_and_keeps_the_place_of_each_column() {
     assert_eq!(
         cells(&five("-t 1.35 -o csv"), [8, 9, 11]),
         [
@@ -290,7 +290,7 @@ fn csv_has_an_empty_cell_for_no_value_and_good_until_at_the_end() {
             ["1.35", "", "≤1.36"],
             ["1.35", "gpu", "1.34"],
             ["1.35", "gpu", "out today"],
-            ["1.35", "", "1.34"],
+            ["1.35", "kube-scheduler", "1.34"],
         ]
     );
     let without_target = cells(&three(&["-o", "csv"]).stdout, [2, 4, 8, 9]);
@@ -489,16 +489,10 @@ fn the_fault_of_a_daemon_set_is_not_that_of_its_nodes() {
         node("c", "v1.32.1").eks_pool("static"),
         gke_kube_proxy("c", "v1.29.1"),
     ];
-    for (nodes, names, count, pools, released) in [
-        (1, "", "0", "kube-proxy", "spark"),
-        (2, "node/b\n", "1", "kube-proxy, gpu", "gpu, spark"),
-        (
-            3,
-            "node/b\nnode/c\n",
-            "2",
-            "kube-proxy, gpu, static",
-            "gpu, spark",
-        ),
+    for (nodes, names, count, pools) in [
+        (1, "", "0", "kube-proxy"),
+        (2, "node/b\n", "1", "kube-proxy, gpu"),
+        (3, "node/b\nnode/c\n", "2", "kube-proxy, gpu, static"),
     ] {
         let shown = |flags| {
             let ran = on_dump(&objects[..=2 * nodes], &format!("-t 1.33 {flags}"));
@@ -512,15 +506,12 @@ fn the_fault_of_a_daemon_set_is_not_that_of_its_nodes() {
             "{page}"
         );
         let sheet = shown("--each -o csv");
-        assert!(
-            sheet.contains(&format!("blocked,{nodes},")) && sheet.contains(released),
-            "{sheet}"
-        );
+        assert_eq!(cells(&sheet, [4, 9])[1], [count, pools]);
     }
 }
 
 #[test]
-fn a_dead_node_is_named_once_and_so_is_a_cluster_in_a_line_for_people() {
+fn a_dead_node_and_a_cluster_are_named_only_where_people_need_it() {
     let objects = [
         control_plane_pod("kube-apiserver", "a", "v1.36.1"),
         node("a", "v1.36.1"),
@@ -530,7 +521,9 @@ fn a_dead_node_is_named_once_and_so_is_a_cluster_in_a_line_for_people() {
     for format in ["table", "markdown", "html"] {
         let ran = on_dump(&objects, &format!("-t 1.36 --verify --each -o {format}"));
         ran.ends(2);
-        assert_eq!(ran.stdout.matches("dead-1").count(), 1, "{}", ran.stdout);
+        // A document has the risk below the row, and the headline after the table.
+        let times = if format == "table" { 1 } else { 2 };
+        assert_eq!(ran.stdout.matches("dead-1").count(), times, "{}", ran.stdout);
         assert!(
             ran.stdout.contains("Gate fails: node/not-ready"),
             "{}",

@@ -3,6 +3,7 @@
 pub(crate) mod command;
 mod commands;
 mod fleet;
+mod fleet_causes;
 mod gates;
 mod hints;
 mod inputs;

@@ -98,6 +98,7 @@ fn a_reached_target_is_go_and_says_so_but_a_passed_one_stops() {
     for flags in ["--color=never", "--finish-nodes", "--finish-nodes=false"] {
         let ran = ask(&cluster(0, "v1.34.1"), &format!("-t 1.35 --preflight {flags}"));
         begins(&ran, 0, "GO for 1.35: the control plane already runs 1.35");
+        Page(ran.stdout).has("no later version was checked");
     }
     let ran = ask(&cluster(0, RUNS), "-t 1.34 --preflight");
     begins(&ran, 2, "STOP for 1.34");
@@ -225,15 +226,6 @@ fn a_step_that_the_upgrade_needs_stops_it_although_the_verdict_is_ready() {
 }
 
 #[test]
-fn go_names_a_step_that_the_plan_does_first_and_the_policy_lets_wait() {
-    let ran = ask_kubeadm("v1.34.1", ASK);
-    begins(&ran, 0, "GO for 1.36");
-    Page(ran.stdout).has("not done: the plan first upgrades pools control-plane");
-    Page(ask_kubeadm("v1.34.1", &format!("{ASK} --finish-nodes=false")).stdout).lacks("not done");
-    Page(ask_kubeadm("v1.35.6", ASK).stdout).lacks("not done");
-}
-
-#[test]
 fn a_waiver_lets_a_broken_control_plane_pass_and_an_exclusion_does_not() {
     let (objects, waivers) = (cluster(1, RUNS), waiver("control-plane/not-ready"));
     let accept = format!("--accept {}", waivers.path().display());
@@ -278,22 +270,41 @@ fn go_says_what_was_excused() {
 }
 
 #[test]
-fn another_risk_is_named_and_fails_only_on_request() {
-    let dump = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/tests/stock/kubeadm-3-hosts-132.json"
-    );
-    let ask = |words: &str| skew(["-f", dump].into_iter().chain(words.split(' ')));
-    let waivers = waiver("version-skew/upgrade-path");
-    let words = format!("-t 1.34 --preflight --accept {}", waivers.path().display());
-    let ran = ask(&words);
-    begins(&ran, 0, "GO for 1.34");
-    Page(ran.stdout)
-        .has("risk: etcd")
-        .has("(control-plane/etcd-patch)");
-    let ran = ask(&format!("{words} --fail-on-risk"));
-    begins(&ran, 2, "STOP for 1.34");
+fn a_risk_of_a_later_step_is_counted_and_fails_only_on_request() {
+    let mut objects = cluster(0, RUNS);
+    objects.push(node("dead", RUNS).switched_off());
+    let words = format!("{ASK} --finish-nodes");
+    let ran = ask(&objects, &words);
+    begins(&ran, 0, "GO for 1.36");
+    Page(ran.stdout).has("1 risk in later steps");
+    let ran = ask(&objects, &format!("{words} --fail-on-risk"));
+    begins(&ran, 2, "STOP for 1.36");
     Page(ran.stdout).has("Remove the risks");
+}
+
+#[test]
+fn the_advice_after_stop_is_in_json_and_junit_too() {
+    let json = |down, words: &str| -> Value {
+        serde_json::from_str(&ask(&cluster(down, RUNS), &format!("{words} -ojson")).stdout).unwrap()
+    };
+    assert_eq!(json(0, ASK)["preflight"], json!({"answer": "GO", "advice": []}));
+    assert_eq!(json(2, ASK)["preflight"]["answer"], "STOP");
+    assert_eq!(
+        json(2, ASK)["preflight"]["advice"][0],
+        "Do not start the upgrade."
+    );
+    assert_eq!(json(2, "-t 1.36").get("preflight"), None);
+    Page(ask(&cluster(2, RUNS), &format!("{ASK} -ojunit")).stdout).has("Repair the control plane first");
+}
+
+#[test]
+fn go_says_how_old_its_dump_is() {
+    let mut saved: Value = serde_json::from_str(&on_dump(&cluster(0, RUNS), "save -").stdout).unwrap();
+    saved["kubectl-skew"]["capturedAt"] = json!("2020-01-01T00:00:00Z");
+    let saved = file(&saved.to_string());
+    let ran = skew(ASK.split(' ').chain(["-f", saved.path().to_str().unwrap()]));
+    begins(&ran, 0, "GO for 1.36");
+    Page(ran.stdout).has("dump taken ");
 }
 
 #[test]
@@ -324,6 +335,10 @@ fn flags_that_could_make_it_say_go_without_a_reason_are_refused() {
         ask(&cluster(0, RUNS), &format!("{ASK} {other}"))
             .fails(&format!("--preflight cannot be used with {other}"));
     }
+    for (other, flag) in [("--assume pool/gpu=1.35", "--assume"), ("-i", "-i")] {
+        ask(&cluster(0, RUNS), &format!("{ASK} {other}"))
+            .fails(&format!("--preflight cannot be used with {flag}"));
+    }
     ask(&cluster(0, RUNS), "--preflight").fails("such as --target 1.37");
     begins(&skew(["demo", "--preflight"]), 2, "STOP for 1.37");
 }
@@ -334,7 +349,7 @@ fn each_of_many_clusters_fails_as_it_would_alone() {
     let many = format!("-t 1.36 --each -f {}", other.path().display());
     ask(&cluster(0, RUNS), &many).ends(0);
     let ran = ask(&cluster(0, RUNS), &format!("{many} --preflight"));
-    begins(&ran, 2, "2 clusters for 1.36");
+    begins(&ran, 2, "2 clusters for 1.36: 1 STOP, 1 GO");
     assert_eq!(ran.stdout.matches("STOP for 1.36").count(), 1, "{}", ran.stdout);
     Page(ask(&cluster(0, RUNS), &format!("{many} --preflight -q")).stdout)
         .has(": GO for 1.36")

@@ -118,6 +118,7 @@ fn status() -> ContainerStatus {
 /// A cluster with the mark in every field.
 fn marked() -> Observed {
     let node = ObservedNode {
+        lacks_etcd_vote: false,
         system: None,
         laptop_image: None,
         kernel: None,
@@ -165,6 +166,7 @@ fn marked() -> Observed {
         ],
     };
     let pod = ObservedPod {
+        is_template: false,
         meta: meta(&[MARK, "k8s-app", "component", "app"], &[MARK], "Node"),
         node: some(),
         phase: some(),
@@ -233,6 +235,7 @@ fn marked() -> Observed {
         },
     ]);
     Observed {
+        outside_earlier: std::collections::BTreeSet::new(),
         extras: kubectl_skew::inventory::extras::Extras::default(),
         origin: Origin::Live,
         hosted: some(),

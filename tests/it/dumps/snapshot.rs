@@ -26,6 +26,7 @@ fn meta(name: &str, namespace: Option<&str>, labels: &[(&str, &str)]) -> Meta {
 /// A cluster with a value in every field.
 fn cluster() -> Observed {
     let node = |name: &str, pool: &str| ObservedNode {
+        lacks_etcd_vote: false,
         system: None,
         laptop_image: None,
         kernel: None,
@@ -72,6 +73,7 @@ fn cluster() -> Observed {
     mirrored.deleting = true;
     mirrored.owner = Some(Owner::new("Node", "acme-1"));
     let apiserver = ObservedPod {
+        is_template: false,
         meta: mirrored,
         node: Some("acme-1".to_owned()),
         phase: Some("Running".to_owned()),

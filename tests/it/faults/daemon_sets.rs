@@ -263,46 +263,51 @@ fn under_a_managed_control_plane_neither_is_a_gap() {
 }
 
 #[test]
-fn without_its_pods_an_updated_daemon_set_is_judged_by_its_template() {
-    for (image, selector) in [(MANAGER, "cloud-controller-manager"), (PROXY, "daemonset/add-on")] {
-        let serve = |minor, status| serve(&[cluster(), add_on(image, minor, &status)], (PODS, 403));
-        for (minor, verdict, code) in [(31, "blocked", 2), (35, "ready", 0)] {
-            let cluster = serve(minor, json!({}));
-            let report = cluster.report();
-            assert_eq!(
-                (report.verdict(), report.gaps()),
-                ((verdict, Some(code)), vec![]),
-                "{image}"
-            );
-            assert_eq!(cluster.wait(&format!("{selector}=1.35")).0, Some(code), "{image}");
-        }
-        let (code, told) = serve(35, json!({"numberReady": 0})).wait(&format!("{selector}=1.35"));
-        assert!(
-            code == Some(2) && told.contains("daemonset/add-on is not ready"),
-            "{told}"
-        );
+fn without_its_pods_an_updated_manager_is_judged_by_its_template() {
+    let serve = |minor, status| serve(&[cluster(), add_on(MANAGER, minor, &status)], (PODS, 403));
+    for (minor, verdict, code) in [(31, "blocked", 2), (35, "ready", 0)] {
+        let cluster = serve(minor, json!({}));
+        let report = cluster.report();
+        assert_eq!((report.verdict(), report.gaps()), ((verdict, Some(code)), vec![]));
+        assert_eq!(cluster.wait("cloud-controller-manager=1.35").0, Some(code));
     }
-    let cluster = serve(&[cluster(), add_on(PROXY, 35, &json!({}))], (PODS, 403));
-    cluster.wait_needs("kube-proxy,node/w-1=1.35", "pods in namespace add-ons");
+    let (code, told) = serve(35, json!({"numberReady": 0})).wait("cloud-controller-manager=1.35");
+    assert!(
+        code == Some(2) && told.contains("daemonset/add-on is not ready"),
+        "{told}"
+    );
 }
 
 #[test]
 fn a_template_is_done_only_while_all_its_pods_are_ready() {
-    for image in [MANAGER, PROXY] {
-        for (ready, code) in [(1, 0), (0, 2)] {
-            let own = add_on(image, 35, &json!({"numberReady": ready}));
-            let ran = serve(&[cluster(), own], (PODS, 403)).run("--target 1.35 --verify");
-            let told = String::from_utf8_lossy(&ran.stdout);
-            let names_it = told.contains("daemonset/add-on is not ready");
-            assert_eq!((ran.status.code(), names_it), (Some(code), ready == 0), "{told}");
-        }
+    for (ready, code) in [(1, 0), (0, 2)] {
+        let own = add_on(MANAGER, 35, &json!({"numberReady": ready}));
+        let ran = serve(&[cluster(), own], (PODS, 403)).run("--target 1.35 --verify");
+        let told = String::from_utf8_lossy(&ran.stdout);
+        let names_it = told.contains("daemonset/add-on is not ready");
+        assert_eq!((ran.status.code(), names_it), (Some(code), ready == 0), "{told}");
     }
 }
 
 #[test]
-fn without_its_pods_a_rollout_is_a_required_gap() {
-    for (image, selector) in [(MANAGER, "cloud-controller-manager"), (PROXY, "kube-proxy")] {
-        let rolling = add_on(image, 35, &json!({"updatedNumberScheduled": 0}));
+fn an_old_pod_is_found_below_a_template_without_a_version() {
+    let mut own = add_on(PROXY, 31, &json!({"updatedNumberScheduled": 0}));
+    own[0].json["spec"]["template"]["spec"]["containers"][0]["image"] =
+        format!("{PROXY}@sha256:{:064}", 0).into();
+    assert_eq!(
+        serve(&[cluster(), own], NO_FAULT).report().verdict(),
+        ("blocked", Some(2))
+    );
+}
+
+#[test]
+fn without_its_pods_a_kube_proxy_or_a_rollout_is_a_required_gap() {
+    for (image, selector, updated) in [
+        (MANAGER, "cloud-controller-manager", 0),
+        (PROXY, "kube-proxy", 0),
+        (PROXY, "kube-proxy", 1),
+    ] {
+        let rolling = add_on(image, 35, &json!({"updatedNumberScheduled": updated}));
         let cluster = serve(&[cluster(), rolling], (PODS, 403));
         let report = cluster.report();
         assert_eq!(report.verdict(), ("unknown", Some(2)));

@@ -160,6 +160,7 @@ pub(crate) fn a_policy() -> impl Strategy<Value = Policy> {
 fn report(inventory: &Inventory, policy: &Policy, question: &Question) -> Report {
     let assessment = evaluate(inventory, policy, question);
     assemble(ReportParts {
+        choices: kubectl_skew::hints::TypedChoices::default(),
         inventory: inventory.clone(),
         policy,
         path: path(inventory, policy, question, &assessment, None),

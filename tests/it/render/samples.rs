@@ -103,6 +103,7 @@ impl Sample {
 
     pub(crate) fn pod(&mut self, component: &str, node: &str, image: &str) -> &mut ObservedPod {
         self.pods.push(ObservedPod {
+            is_template: false,
             meta: Meta {
                 name: format!("{component}-{node}"),
                 namespace: Some("kube-system".to_owned()),

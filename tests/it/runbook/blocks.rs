@@ -97,7 +97,7 @@ fn a_host_is_uncordoned_after_its_wait_and_before_the_next_is_drained() {
         .runbook("--target 1.35 --finish-nodes")
         .step(2)
         .blocks()
-        .remove(0);
+        .remove(1);
     let of_node = |node: &str| {
         [
             format!("[kubectl][drain][{node}][--ignore-daemonsets][--context][7]"),

@@ -56,7 +56,7 @@ fn all_nodes_follow_each_control_plane_upgrade_unless_a_flag_asks_for_another_pl
             ("-t 1.36 --finish-nodes=false", fewest),
             ("-t 1.36 --lockstep=false", fewest),
             ("-t 1.36 --keep-rollback", fewest),
-            ("-t 1.36 --verify", fewest),
+            ("-t 1.36 --verify", lockstep),
             ("-t 1.35 --rollout w-1", "hop 1.35, kubelets 1.35"),
             ("-t 1.34.9", "controlPlane 1.34.9, kubelets 1.34.9"),
             ("-t 1.34.9 --finish-nodes=false", "controlPlane 1.34.9"),
@@ -125,14 +125,13 @@ fn a_runbooks_own_commands_give_the_plan_that_it_has() {
 }
 
 #[test]
-fn the_last_check_needs_the_kubelets_and_a_bare_verify_does_not() {
+fn the_last_check_needs_the_kubelets_as_a_bare_verify_does() {
     for platform in GUIDED {
         let [again, check] = own_commands(&behind(platform, [0, 0]).page("-t 1.35"));
-        assert!(again.contains("--finish-nodes "), "{again}");
         let world = half_way(platform);
         assert!(world.ask(&check).starts_with("NOT DONE for 1.35"), "{check}");
-        assert!(!world.passes(&check) && world.passes("-t 1.35 --verify"));
-        Page(world.ask("-t 1.35 --verify")).has("DONE for the control plane");
+        assert!(!world.passes(&check) && !world.passes("-t 1.35 --verify"));
+        Page(world.ask("-t 1.35 --verify --finish-nodes=false")).has("DONE for the control plane");
         assert!(finished(world.clone(), &world.report(&again), &again).passes(&check));
     }
 }
@@ -203,4 +202,62 @@ fn half_way_the_same_command_says_that_the_control_plane_has_the_target_and_how_
             .lacks("--allow-reached");
         world.page("-t 1.35 --allow-reached").has("## Step 1");
     }
+}
+
+#[test]
+fn a_worker_that_is_far_behind_is_replaced_once_and_as_late_as_the_policy_allows() {
+    let report = behind("kubeadm", [2, 0]).report("-t 1.37");
+    let is_for_it = |step: &&&Value| step["nodes"].as_array().unwrap().contains(&"w-1".into());
+    let own: Vec<_> = steps(&report)
+        .iter()
+        .filter(is_for_it)
+        .map(|it| it["to"].clone())
+        .collect();
+    assert_eq!(own, ["1.35", "1.36", "1.37"]);
+    Page(behind("kubeadm", [2, 0]).ask("-t 1.37")).has("replaces 1 machine");
+    Page(behind("kubeadm", [1, 0]).ask("-t 1.37")).lacks("replaces");
+}
+
+#[test]
+fn the_hint_for_a_repair_leads_to_the_nodes_that_are_out_of_policy() {
+    for platform in ["kubeadm", "talos", "kubespray", "eks"] {
+        let world = behind(platform, [4, 1]);
+        let text = Page(world.ask("")).joined();
+        let (_, hint) = text.split_once("Plan the repair: ").unwrap();
+        let report = world.report(&format!(
+            "{} --whole-pools=false",
+            hint.split(" · ").next().unwrap()
+        ));
+        let nodes: std::collections::BTreeSet<String> =
+            steps(&report).iter().map(|it| it["nodes"].to_string()).collect();
+        assert_eq!(nodes.len(), 1, "{platform}: {nodes:?}");
+        assert!(nodes.iter().all(|it| !it.contains(',')), "{platform}: {nodes:?}");
+    }
+}
+
+#[test]
+fn an_alternative_costs_what_the_run_with_its_flag_does() {
+    let mut seen = 0;
+    for platform in ["kubeadm", "talos", "eks"] {
+        for workers in [[0, 0], [2, 1], [3, 0]] {
+            let world = behind(platform, workers);
+            for other in world.report("-t 1.37")["plan"]["alternatives"]
+                .as_array()
+                .unwrap()
+            {
+                let flag = match other["way"].as_str().unwrap() {
+                    "nodeStepOne" => "--node-step one",
+                    "finishNodes" => "--finish-nodes",
+                    _ => continue,
+                };
+                let plan = &world.report(&format!("-t 1.37 {flag}"))["plan"];
+                assert_eq!(
+                    plan["nodeRolls"], other["nodeRolls"],
+                    "{platform} {workers:?} {other}"
+                );
+                seen += 1;
+            }
+        }
+    }
+    assert!(seen > 0);
 }

@@ -13,7 +13,7 @@ use regex_lite::Regex;
 use serde_json::Value;
 
 use super::clusters::{MANAGED, Page, SELF_MANAGED};
-use super::waits::{gates, waits};
+use super::waits::{gates, guards, waits};
 use super::world::{CLOUD, Unit, World, installed, release, steps};
 use crate::support::random;
 
@@ -33,7 +33,7 @@ fn prose(checkbox: &Page) -> String {
     Page(checkbox.0.split("```").step_by(2).collect()).joined()
 }
 
-fn checkboxes(section: &str) -> Vec<Page> {
+pub(super) fn checkboxes(section: &str) -> Vec<Page> {
     let all = section.split("\n- [ ] ").skip(1);
     all.map(|it| Page(format!("- [ ] {it}"))).collect()
 }
@@ -47,10 +47,10 @@ fn run(world: &World, commands: &[Vec<String>], page: &Page) {
 }
 
 /// One step of a report, and its text in the runbook.
-struct Step<'a> {
-    report: &'a Value,
-    json: &'a Value,
-    text: String,
+pub(super) struct Step<'a> {
+    pub(super) report: &'a Value,
+    pub(super) json: &'a Value,
+    pub(super) text: String,
 }
 
 impl Step<'_> {
@@ -81,7 +81,7 @@ impl Step<'_> {
     }
 
     /// Does what a checkbox says. With the last one for the control plane, the platform does the rest of its step.
-    fn tick(&self, world: &mut World, checkbox: &Page, is_last_host: bool) {
+    pub(super) fn tick(&self, world: &mut World, checkbox: &Page, is_last_host: bool) {
         let text = prose(checkbox);
         let title = found(r"^- \[ \] \*\*(.+?)\*\*", &text).unwrap();
         let (kind, name) = title.split_once(' ').unwrap_or((&title, ""));
@@ -105,7 +105,8 @@ impl Step<'_> {
                     (is_planned || is_whole) && self.is_in(&unit.node, name)
                 }
                 "DaemonSet" => unit.owner() == Some(name),
-                "Check" | "Risk" | "Save" | "Switch" | "Remove" | "Restore" | "Update" | "Uncordon" => false,
+                "Back" | "Check" | "Risk" | "Save" | "Switch" | "Remove" | "Restore" | "Update"
+                | "Uncordon" => false,
                 _ => panic!("the reader does not know {title}"),
             };
             let is_preparing =
@@ -195,7 +196,7 @@ fn says(world: &World, check: &[String], word: &str) -> bool {
     let ran = world.run(check.iter().map(String::as_str));
     let answer = String::from_utf8(ran.stdout).unwrap();
     assert_eq!(answer.starts_with("GO for "), ran.status.success(), "{answer}");
-    answer.starts_with(&format!("{word} for {}", check[1]))
+    answer.starts_with(&format!("{word} for 1.{}", release(&check[1]).0))
 }
 
 /// The check says GO to a reader who has done each earlier step, and STOP if a control plane node is down by then.
@@ -211,6 +212,24 @@ fn check_preflight(world: &World, check: &[String], page: &Page) {
         server.json["status"]["conditions"] = serde_json::json!([{"type": "Ready", "status": "False"}]);
         assert!(says(&broken, check, "STOP"), "{}", page.0);
     }
+}
+
+/// The reader's waivers, for the risks of which the runbook says that they stop the preflight check. This model has no
+/// remedy for them.
+fn waivers_for_shown_risks(report: &Value, page: &Page) -> tempfile::NamedTempFile {
+    let is_shown = page.joined().contains("The preflight check stops for this risk");
+    let keys = report["risks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|it| it["key"].as_str().unwrap());
+    let keys = keys.filter(|key| is_shown && (key.starts_with("node-image/") || key.contains("/etcd-")));
+    let waivers: Vec<Value> = keys
+        .map(|key| serde_json::json!({"key": key, "until": "2999-01-01"}))
+        .collect();
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, Value::from(waivers).to_string()).unwrap();
+    file
 }
 
 /// Follows a runbook, and prints it again after the checkbox `stop`. Returns how many waits were for the manager.
@@ -233,8 +252,9 @@ pub(super) fn follow(mut world: World, words: &str, stop: Option<Index>) -> usiz
     let all: usize = printed.iter().map(|it| checkboxes(&it.0).len()).sum();
     let mut left = stop.map(|it| it.index(all));
     let mut for_manager = 0;
-    // Without flags or lockstep, a plan moves nodes only for a later control plane step.
-    let is_minimal = words.split_whitespace().count() == 2 && report["plan"]["lockstep"] != true;
+    let waivers = waivers_for_shown_risks(&report, &page);
+    // Without flags, or in lockstep, a later control plane step has each step for nodes before it.
+    let is_each_step_due = words.split_whitespace().count() == 2 || report["plan"]["lockstep"] == true;
     let last_hop = steps(&report).iter().rposition(|it| it["kind"] == "hop");
     let mut unguarded: Vec<(usize, Change)> = Vec::new();
     for (at, (json, printed)) in steps(&report).into_iter().zip(printed).enumerate() {
@@ -257,12 +277,13 @@ pub(super) fn follow(mut world: World, words: &str, stop: Option<Index>) -> usiz
             .filter(|_| json["kind"] != "kubelets");
         for (place, checkbox) in boxes.iter().enumerate() {
             let [checks, own] = waits(checkbox);
-            for gate in gates(checkbox) {
+            for mut gate in gates(checkbox) {
+                gate.push(format!("--accept={}", waivers.path().display()));
                 check_preflight(&world, &gate, &page);
                 assert!(before.0 == world.0, "a change comes before the gate:\n{}", page.0);
                 unguarded.retain(|(_, change)| !change.is_missed(&world, &gate));
             }
-            run(&world, &checks, &page);
+            run(&world, &[guards(checkbox), checks].concat(), &page);
             step.tick(&mut world, checkbox, last_host == Some(place));
             run(&world, &own, &page);
             for_manager += own.iter().filter(|it| it[1].starts_with(CLOUD)).count();
@@ -271,7 +292,7 @@ pub(super) fn follow(mut world: World, words: &str, stop: Option<Index>) -> usiz
             }
             left = left.map(|it| it - 1);
         }
-        if Some(at) < last_hop && (is_minimal || json["kind"] == "hop") {
+        if Some(at) < last_hop && (is_each_step_due || json["kind"] == "hop") {
             unguarded.push((at + 1, Change::between(&before, &world)));
         }
     }
@@ -358,4 +379,24 @@ fn a_runbook_of_a_managed_platform_can_be_followed_to_its_end() {
 #[test]
 fn a_runbook_of_a_self_managed_platform_can_be_followed_to_its_end() {
     follow_on_each(&SELF_MANAGED);
+}
+
+#[test]
+fn a_runbook_can_be_followed_with_each_flag_of_the_plan() {
+    for platform in ["kubeadm", "kubespray", "talos", "k3s", "eks"] {
+        let world = World::of(platform, &[(1, 0), (2, 0)]);
+        let rollout = format!("--rollout {}", world.last_worker());
+        for flags in [
+            "--finish-nodes",
+            "--finish-nodes=false",
+            "--lockstep",
+            "--lockstep=false",
+            "--keep-rollback",
+            "--whole-pools",
+            "--node-step one",
+            &rollout,
+        ] {
+            follow(world.clone(), &format!("--target 1.36 {flags}"), None);
+        }
+    }
 }

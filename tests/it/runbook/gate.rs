@@ -50,9 +50,10 @@ fn a_runbook_says_once_what_to_do_if_it_fails_and_patches_and_rollbacks_have_non
 }
 
 #[test]
-fn it_has_only_the_flags_that_say_what_is_judged() {
-    let kept = "--policy upstream --allow-incomplete --pool-label zone --exclude node/a-2";
-    let others = "--fail-on never --finish-nodes --lockstep --check-drains --assume pool/a=1.34";
+fn it_has_only_the_flags_that_select_the_plan_and_say_what_is_judged() {
+    let kept =
+        "--finish-nodes --lockstep --policy upstream --allow-incomplete --pool-label zone --exclude node/a-2";
+    let others = "--fail-on never --check-drains --assume pool/a=1.34";
     let page = of("eks").runbook(&format!("-t 1.35 {kept} {others}"));
     assert_eq!(
         format!("kubectl skew {}", gates(&page)[0].join(" ")),

@@ -235,3 +235,42 @@ fn a_risk_goes_on_in_lower_case_after_not_done() {
     );
     Page(world.ask("-t 1.34 --finish-nodes --verify")).has("NOT DONE for 1.34: every worker is cordoned");
 }
+
+#[test]
+fn rke2_asks_for_the_end_of_ingress_nginx_only_on_the_way_to_1_38() {
+    let finish = "Finish the migration to Traefik";
+    World::stock("rke2")
+        .page("-t 1.38")
+        .has(finish)
+        .has("RKE_INGRESS_CONTROLLER");
+    World::stock("rke2").page("-t 1.37").lacks(finish);
+}
+
+#[test]
+fn the_dry_run_of_talos_includes_the_kubelets_if_they_follow() {
+    let without = "--upgrade-kubelet=false --dry-run";
+    of("talos").runbook("-t 1.35").has("--dry-run").lacks(without);
+    of("talos").runbook("-t 1.35 --finish-nodes=false").has(without);
+}
+
+#[test]
+fn each_later_step_without_a_way_back_asks_for_a_new_backup_unless_a_provider_has_etcd() {
+    let again = |platform, words| of(platform).runbook(words).0.matches("**Back up etcd").count();
+    assert_eq!(again("kubeadm", "-t 1.37"), again("kubeadm", "-t 1.35") + 2);
+    assert_eq!(again("aks", "-t 1.37"), 0);
+}
+
+#[test]
+fn microshift_gets_the_general_step_also_from_a_saved_file() {
+    let of_type = |kind: &'static str| {
+        World::of("openshift", &[(0, 0); 2]).changed(
+            |it| it.component == "kubelet",
+            |it| it.json["metadata"]["labels"]["node.kubernetes.io/instance-type"] = kind.into(),
+        )
+    };
+    for page in of_type("rhde").pages_when_saved("-t 1.35") {
+        page.has("replaces the kubelet of").lacks("oc adm upgrade");
+    }
+    of_type("m6i.xlarge").page("-t 1.35").has("oc adm upgrade");
+    assert!(!of_type("m6i.xlarge").ask("save -").contains("m6i"));
+}

@@ -147,7 +147,7 @@ fn kops_itself_takes_etcd_to_3_6_with_1_34() {
             "kops edit",
         ])
         .lacks("your own etcd");
-    page.step(2).lacks("etcd");
+    page.step(2).lacks("takes etcd").lacks("3.5.26");
 }
 
 #[test]

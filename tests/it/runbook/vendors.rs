@@ -202,12 +202,8 @@ fn the_step_to_etcd_3_6_names_the_release_that_must_come_first() {
 #[test]
 fn talos_shows_what_it_does_to_manifests_before_the_first_call() {
     let page = of("talos").runbook(FINISH);
-    page.step(1).has_in_order(&[
-        "manifest",
-        "--upgrade-kubelet=false --dry-run",
-        "- [ ]",
-        "--upgrade-kubelet=false &&",
-    ]);
+    page.step(1)
+        .has_in_order(&["manifest", "--dry-run", "- [ ]", "--upgrade-kubelet=false &&"]);
     let later = of("talos").with([node("w-3", "v1.33.1").system("Talos (v1.14.0)")]);
     later
         .runbook("--target 1.34 --finish-nodes")

@@ -42,8 +42,8 @@ fn a_cluster_of_a_fleet_that_is_beyond_the_target_may_have_nodes_below_it() {
     assert_eq!(lagging.report(hint)["plan"]["steps"][0]["nodes"], json!(["w-3"]));
     for target in ["1.33", "1.33.2"] {
         let words = format!("-t {target} --verify --each --details");
-        said(&lagging, &words, 0).has(&format!("1 of 6 nodes is below {target}. Its plan: {hint}"));
-        let words = format!("{words} --finish-nodes");
+        said(&lagging, &format!("{words} --finish-nodes=false"), 0)
+            .has(&format!("1 of 6 nodes is below {target}. Its plan: {hint}"));
         said(&lagging, &words, 2).has(&format!("NOT DONE for {target}: node w-3 runs 1.32"));
         said(&of("kubeadm"), &words, 0).has("DONE: the control plane and all 5 nodes run 1.34");
     }
@@ -83,7 +83,7 @@ fn without_verify_people_are_told_what_is_below_a_target_that_the_control_plane_
     let list = old_node.report("-t 1.33 --each");
     assert_eq!(list["clusters"][0]["done"], true);
     assert_eq!(list["items"][0].get("progress"), Some(&json!(null)));
-    said(&old_node, "-t 1.33 --each -o csv", 0).has("done, in policy");
+    said(&old_node, "-t 1.33 --each -o csv", 0).has(",control plane done,");
 }
 
 #[test]
@@ -172,7 +172,7 @@ fn done_names_what_runs_and_counts_the_older_nodes_for_people_and_fleets() {
             .has("which runs 1.34.3; 1 of 6 nodes is older. Its plan: --finish-nodes");
         said(&of("kubeadm"), &words, 0).lacks("--finish-nodes");
     }
-    said(&half_patched(), "-t 1.34.2 --lockstep=false --each -o csv", 0).has("done, in policy");
+    said(&half_patched(), "-t 1.34.2 --lockstep=false --each -o csv", 0).has(",control plane done,");
 }
 
 #[test]

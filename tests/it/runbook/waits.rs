@@ -20,13 +20,26 @@ fn arguments(line: &str) -> Vec<String> {
     shlex::split(line.split(" &&").next().unwrap()).unwrap()
 }
 
-/// The arguments of the gates of a page.
-pub(super) fn gates(page: &Page) -> Vec<Vec<String>> {
+/// Whether this is the wait that stops a block which is pasted too early.
+fn is_guard(line: &str) -> bool {
+    line.contains("wait kube-apiserver=") && line.contains(" --timeout 0")
+}
+
+fn commands(page: &Page, is_such: fn(&str) -> bool) -> Vec<Vec<String>> {
     let blocks: String = blocks(page).collect();
     let lines = blocks
         .lines()
         .filter_map(|line| line.strip_prefix("kubectl skew "));
-    lines.filter(|line| is_gate(line)).map(arguments).collect()
+    lines.filter(|line| is_such(line)).map(arguments).collect()
+}
+
+/// The arguments of the gates of a page.
+pub(super) fn gates(page: &Page) -> Vec<Vec<String>> {
+    commands(page, is_gate)
+}
+
+pub(super) fn guards(page: &Page) -> Vec<Vec<String>> {
+    commands(page, is_guard)
 }
 
 /// The arguments of the waits of a step, with the loops unrolled: the checks of other hosts, and the waits for changes.
@@ -34,7 +47,7 @@ pub(super) fn waits(step: &Page) -> [Vec<Vec<String>>; 2] {
     let mut waits = [Vec::new(), Vec::new()];
     for block in blocks(step) {
         let lines = block.split_inclusive('\n');
-        let block: String = lines.filter(|line| !is_gate(line)).collect();
+        let block: String = lines.filter(|line| !is_gate(line) && !is_guard(line)).collect();
         let hosts = block
             .split_once("for node in ")
             .map(|(_, rest)| rest.split_once(';').unwrap().0);
@@ -112,6 +125,11 @@ fn follow(start: &Cluster, words: &str, renames: bool) {
             gates(&printed)
                 .iter()
                 .all(|gate| holds(&cluster, gate) != page.0.contains("Fix the missing data")),
+            "{}",
+            page.0
+        );
+        assert!(
+            guards(&printed).iter().all(|guard| holds(&cluster, guard)),
             "{}",
             page.0
         );

@@ -23,13 +23,14 @@ fn the_procedure_of_kubeadm_is_only_for_kubeadm_and_unknown_platforms() {
             let may_be_kubeadm = ["kubeadm", "kubespray", "unknown"].contains(&platform);
             assert_eq!(text.contains(sign), may_be_kubeadm, "{platform}: {text}");
         }
+        assert_eq!(text.contains("install.ps1"), platform == "rke2", "{platform}");
         assert_eq!(text.contains(OPERATOR), platform == "openshift", "{platform}");
         let mut checkboxes = text.split("- [ ] ");
         if checkboxes.any(|it| it.contains("win-1") && it.contains("kubelet and any static kube-proxy")) {
             general.push(platform);
         }
     }
-    for platform in ["rke2", "k0s", "k3s", "talos", "eks-anywhere", "cluster-api"] {
+    for platform in ["k0s", "k3s", "talos", "eks-anywhere", "cluster-api"] {
         assert!(general.contains(&platform), "{platform}: {general:?}");
     }
 }

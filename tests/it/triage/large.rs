@@ -182,9 +182,22 @@ fn a_wait_stays_behind_the_instruction_that_it_waits_for() {
     y_stops(LATER, &mut app);
     press(&mut app, &["y"]);
     let screen = seen(&mut app, (120, 40));
-    assert!(
-        screen.find("Karpenter replaces").unwrap() < screen.find("kubectl skew wait").unwrap(),
-        "{screen}"
+    let places =
+        ["wait kube-apiserver", "Karpenter replaces", "wait pool/gpu"].map(|it| screen.find(it).unwrap());
+    assert!(places.is_sorted(), "{screen}");
+    line(&screen, "sent to the terminal: command 1 of 2 of step 2 for gpu");
+}
+
+#[test]
+fn y_says_when_it_copies_only_a_wait() {
+    use crate::support::objects::{kube_proxy, list, node};
+    let old = node("gpu-1", "v1.32.1-eks-1").label("karpenter.sh/nodepool", "gpu");
+    let version = serde_json::json!({"serverVersion": {"gitVersion": "v1.35.1-eks-1"}});
+    let dump = format!("{}\n{version}\n", list(&[old, kube_proxy("gpu-1", "v1.35.0")]));
+    let mut app = open(of_dump(dump), Some("1.36"), (120, 40));
+    press(&mut app, &["y"]);
+    line(
+        &seen(&mut app, (120, 40)),
+        "sent to the terminal: only the wait of step 1 for gpu",
     );
-    line(&screen, "sent to the terminal: only the wait of step 2 for gpu");
 }

@@ -97,6 +97,7 @@ impl ObjectCollector<'_> {
         let [broken_nodes, broken_pods, broken_leases, broken_operators] = self.broken;
         let page = |place| Some(Cut::OnePage(Some(place)));
         let mut observed = Observed {
+            outside_earlier: std::collections::BTreeSet::new(),
             origin: Origin::Files,
             hosted,
             versions: self.versions.into_iter().map(|(answer, _)| answer).collect(),

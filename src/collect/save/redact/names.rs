@@ -191,7 +191,7 @@ impl Redactor {
         let kept = match key.strip_prefix(ROLE_PREFIX) {
             Some(role) if STANDARD_VALUES.contains(&role) => key.clone(),
             Some(role) => format!("{ROLE_PREFIX}{}", self.roles.placeholder_for("role", role)),
-            None if self.wanted.label(key) => key.clone(),
+            None if self.wanted.label_with_value(key, value.as_bytes()) => key.clone(),
             None => return None,
         };
         let value = if key == HOSTNAME {

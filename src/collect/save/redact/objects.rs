@@ -86,6 +86,7 @@ impl Redactor {
             operators,
             kubectl,
             gaps,
+            outside_earlier,
             extras,
         } = observed;
         Observed {
@@ -96,6 +97,7 @@ impl Redactor {
                 .map(|answer| self.redact_version_answer(answer))
                 .collect(),
             connections: *connections,
+            outside_earlier: outside_earlier.clone(),
             told_version: self.redact_version(told_version.as_deref()),
             nodes: self.redact_listing(nodes, |node| self.redact_node(node)),
             pods: self.redact_listing(pods, |pod| self.redact_pod(pod)),
@@ -160,6 +162,7 @@ impl Redactor {
             taints,
             shows_taints,
             ready,
+            lacks_etcd_vote,
             kubelet_version,
             runtime_version,
             os,
@@ -177,6 +180,7 @@ impl Redactor {
             laptop_image: *laptop_image,
             kernel: *kernel,
             is_of_kind: *is_of_kind,
+            lacks_etcd_vote: *lacks_etcd_vote,
             cordoned: *cordoned,
             shows_taints: *shows_taints,
             taints: taints.iter().map(|it| self.redact_taint(it)).collect(),
@@ -221,6 +225,7 @@ impl Redactor {
             meta,
             node,
             phase,
+            is_template,
             has_status,
             containers,
             statuses,
@@ -232,6 +237,7 @@ impl Redactor {
             phase: phase.as_deref().map(|phase| {
                 text_if_known_or(&["Running", "Pending", "Failed", "Succeeded"], phase, "Unknown")
             }),
+            is_template: *is_template,
             has_status: *has_status,
             containers: containers.iter().map(|it| self.redact_container(it)).collect(),
             statuses: statuses.as_ref().map(|statuses| {

@@ -89,6 +89,7 @@ fn a_node_keeps_what_is_read_of_it() {
     assert_eq!(
         node,
         ObservedNode {
+            lacks_etcd_vote: false,
             meta: Meta {
                 name: "n1".to_owned(),
                 uid: Some("uid-1".to_owned()),

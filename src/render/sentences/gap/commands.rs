@@ -141,7 +141,7 @@ fn verify_command_for_pod(
     kubectl_flags: &str,
 ) -> String {
     let namespace = shell_word(pod.namespace.as_deref().unwrap_or(COMPONENT_NAMESPACE));
-    let name = shell_word(&kind_and_name_for_kubectl(&pod.pod));
+    let name = shell_word(&kind_and_name_for_kubectl(&pod.pod, pod.is_template));
     match (kind, pod.container.as_deref()) {
         (UnreadKind::Image, Some(container)) => {
             let container = shell_word(container);

@@ -111,8 +111,13 @@ pub(crate) fn brief_missing_data_reason(reason: &GapReason) -> String {
             fault: fault @ ReadFault::Status { code, reason, .. },
         }) => {
             let reason = reason.as_deref().map_or_default(|reason| format!(" {reason}"));
+            let status = if daemon_set.are_all_pods_updated() {
+                ""
+            } else {
+                ", which may not all be updated"
+            };
             format!(
-                "pods of DaemonSet {}/{}, which may not all be updated: the server answered {code}{reason}{}",
+                "pods of DaemonSet {}/{}{status}: the server answered {code}{reason}{}",
                 daemon_set.namespace,
                 daemon_set.name,
                 fault.advice_suffix_for_message()
@@ -125,8 +130,7 @@ pub(crate) fn brief_missing_data_reason(reason: &GapReason) -> String {
 pub fn gap_reason(reason: &GapReason) -> String {
     match reason {
         GapReason::OlderHosts { nodes } => format!(
-            "kube-apiserver is not seen on {}, and may be as old as the kubelet there: finish the upgrade; if it \
-             is upgraded there, add --assume kube-apiserver=1.NN, or with --verify or a patch, --exclude node/NAME for each",
+            "kube-apiserver is not seen on {}, and may be as old as the kubelet there: finish the upgrade",
             names(nodes, NAMED)
         ),
         GapReason::LostZero { key, minor } => format!(
@@ -278,12 +282,10 @@ fn target_refused_reason(target: &str, why: &TargetRefusal) -> String {
             )
         }
         TargetRefusal::BelowOldest { oldest } => {
-            format!("the target {target} is below kube-apiserver {oldest}; to go back: --rollback")
+            format!("the target {target} is below kube-apiserver {oldest}")
         }
         TargetRefusal::BelowNewest { newest } => {
-            format!(
-                "the target {target} is below the newest kube-apiserver, {newest}; to go back: --rollback"
-            )
+            format!("the target {target} is below the newest kube-apiserver, {newest}")
         }
         TargetRefusal::AlreadyThere => {
             format!("kube-apiserver already runs the target {target}; to let a gate pass: --allow-reached")

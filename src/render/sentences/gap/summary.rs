@@ -2,13 +2,14 @@
 
 use super::commands::component_namespaces;
 use super::reason::{GapText, brief_missing_data_reason, gap, gap_reason, has_patch_number};
+use crate::hints::Choice;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{ApiserverCountSource, Gap, GapReason, TargetRefusal};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::platforms::{PlatformSpec, gke};
 use crate::render::sentences::count_with_noun;
 use crate::render::sentences::verdict::current_state_despite_missing_data;
-use crate::report::{ExpectedProgress, Judgement, Mode, Report};
+use crate::report::{Judgement, Mode, Report};
 use crate::typed_words::shell_word;
 
 const VERSION_AS_JSON: &str = "kubectl version -o json";
@@ -35,28 +36,37 @@ pub(in crate::render) fn advice_to_add_version_json(
         .then(|| format!("the dump has no server version; add the output of {VERSION_AS_JSON} as another -f"))
 }
 
+/// The end of the reason for [`GapReason::OlderHosts`], in a run that takes no `--assume`.
+pub(in crate::render) const EXCLUDE_UPGRADED_HOSTS: &str =
+    "; if it is upgraded there, add --exclude node/NAME for each";
+
 /// Why something was not assessed, with advice that depends on this report's platform or flags. `None` if the general text
 /// of [`gap_reason`] applies.
 pub(in crate::render) fn reason_with_report_specific_advice(
     reason: &GapReason,
     report: &Report,
 ) -> Option<String> {
-    let GapReason::FewerApiservers {
-        counted: ApiserverCountSource::PodsAndNodes,
-        ..
-    } = reason
-    else {
-        return advice_to_add_version_json(reason, report.source.mode, report.platform_spec());
+    let may_assume = report.choices.allows(Choice::Assume);
+    let advice = match reason {
+        GapReason::FewerApiservers {
+            counted: ApiserverCountSource::PodsAndNodes,
+            ..
+        } => {
+            let flag = if may_assume { "--assume kube-apiserver=1.NN" } else { "--allow-incomplete" };
+            format!(". If you have checked its version, add {flag}")
+        }
+        GapReason::OlderHosts { .. } if may_assume => {
+            "; if it is upgraded there, add --assume kube-apiserver=1.NN, or with a patch, --exclude node/NAME for each"
+                .to_owned()
+        }
+        GapReason::OlderHosts { .. } => EXCLUDE_UPGRADED_HOSTS.to_owned(),
+        GapReason::TargetRefused {
+            why: TargetRefusal::BelowOldest { .. } | TargetRefusal::BelowNewest { .. },
+            ..
+        } => format!("; to go back: {}", report.choices.hint(Choice::Rollback)),
+        _ => return advice_to_add_version_json(reason, report.source.mode, report.platform_spec()),
     };
-    // `--verify` refuses an assumption.
-    let flag = match report.expects {
-        ExpectedProgress::AtTarget => "--allow-incomplete",
-        ExpectedProgress::BeforeTarget | ExpectedProgress::BeforeOrAtTarget => "--assume kube-apiserver=1.NN",
-    };
-    Some(format!(
-        "{}. If you have checked its version, add {flag}",
-        gap_reason(reason)
-    ))
+    Some(gap_reason(reason) + &advice)
 }
 
 /// The texts that describe something that this report could not assess, with the advice and kubectl flags that fit the
@@ -137,7 +147,7 @@ pub(in crate::render) fn missing_data_phrase_for_headline(gap: &Gap, report: &Re
 /// unknown server version, a wrong namespace and a refused target; otherwise `None`.
 fn headline_phrase_with_remedy(gap: &Gap, report: &Report) -> Option<String> {
     const REACHED: &str = "To let a gate pass: --allow-reached";
-    const BACK: &str = "To go back: --rollback";
+    let back = format!("To go back: {}", report.choices.hint(Choice::Rollback));
     let is_dump = report.source.mode == Mode::Files;
     Some(match &gap.reason {
         GapReason::NoServerVersion {
@@ -178,10 +188,10 @@ fn headline_phrase_with_remedy(gap: &Gap, report: &Report) -> Option<String> {
                 format!("the control plane already runs {running}. {REACHED}")
             }
             TargetRefusal::BelowOldest { oldest } => {
-                format!("that is below the control plane, {oldest}. {BACK}")
+                format!("that is below the control plane, {oldest}. {back}")
             }
             TargetRefusal::BelowNewest { newest } => {
-                format!("that is below the newest kube-apiserver, {newest}. {BACK}")
+                format!("that is below the newest kube-apiserver, {newest}. {back}")
             }
             _ => brief_missing_data_reason(&gap.reason),
         },

@@ -206,6 +206,7 @@ fn objects_that_cannot_be_read_are_counted_and_never_shown_as_a_name() {
 
 fn unread_proxy_pod(kind: WhyUnread, image: Option<&str>) -> UnreadPod {
     UnreadPod {
+        is_template: false,
         component: Component::KubeProxy,
         namespace: Some(owned("kube-system")),
         pod: owned("p1"),
@@ -340,7 +341,7 @@ fn what_follows_from_an_inventory() {
                     oldest: Minor::new(36),
                 },
             },
-            "the target 1.35 is below kube-apiserver 1.36; to go back: --rollback",
+            "the target 1.35 is below kube-apiserver 1.36",
             "kubectl version --context c",
         ),
     ] {

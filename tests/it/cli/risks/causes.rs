@@ -221,13 +221,16 @@ fn one_worker(kubelet: &str) -> Dump {
     Dump::of("v1.34.2", [node("a", kubelet, "Linux", &[])])
 }
 
-/// A stock cluster of kubeadm with kubelets one minor version behind, and a policy that allows kube-proxy no more.
-fn kubeadm_with_policy_for_pairs() -> Dump {
+/// A stock cluster of kubeadm at 1.35 with such kubelets, and a policy file that allows kube-proxy one minor version more.
+fn kubeadm_with_kubelets(version: &str) -> Dump {
     let stock = include_str!("../../../stock/kubeadm-3-hosts-135.json");
     let dump = Dump(tempfile::tempdir().unwrap());
     dump.write(
         "dump.json",
-        &stock.replace(r#""kubeletVersion":"v1.35.6""#, r#""kubeletVersion":"v1.34.1""#),
+        &stock.replace(
+            r#""kubeletVersion":"v1.35.6""#,
+            &format!(r#""kubeletVersion":"{version}""#),
+        ),
     );
     dump.write(
         "policy.yaml",
@@ -263,10 +266,16 @@ fn example(variant: &str) -> (Dump, &'static str, &'static str, &'static str) {
             "CRI-O 1.32",
         ),
         "StepFirst" => (
-            kubeadm_with_policy_for_pairs(),
+            kubeadm_with_kubelets("v1.34.1"),
             "-t 1.36 --preflight --policy-file POLICY",
             "version-skew/kube-proxy-kubelet",
             "needed before 1.36",
+        ),
+        "Refused" => (
+            kubeadm_with_kubelets("v1.31.1"),
+            "-t 1.35.9 --preflight",
+            "step-refused",
+            "kubeadm refuses it",
         ),
         "Left" => (
             one_worker("v1.33.2"),

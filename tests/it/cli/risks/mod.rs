@@ -12,6 +12,7 @@ mod health;
 mod k0s;
 mod leaving;
 mod moved;
+mod preflight;
 mod room;
 mod static_pods;
 mod undrained;

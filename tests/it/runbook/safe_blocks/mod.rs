@@ -49,8 +49,13 @@ const CANNOT_SHOW: [&str; 3] = [
 fn check_precautions(page: &Page) {
     for (command, texts) in PRECAUTIONS.iter().filter(|it| page.0.contains(it.0)) {
         for text in *texts {
+            // A later step asks for its own backup.
+            let firsts = page
+                .0
+                .lines()
+                .filter(|line| line.contains(text) && !line.contains(" again."));
             assert!(
-                page.0.find(text) < page.0.find(command) && page.0.matches(text).count() == 1,
+                page.0.find(text) < page.0.find(command) && firsts.count() == 1,
                 "{text}:\n{}",
                 page.0
             );

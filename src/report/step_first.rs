@@ -1,0 +1,81 @@
+//! GO means that the control plane upgrade is the next step of the plan. This finds what in the plan stops
+//! `--preflight`: an earlier step, or a tool that refuses the upgrade.
+
+use super::judgement::Judgement;
+use super::model::FindingRow;
+use crate::advice::OldKubelets;
+use crate::plan::steps::{Reason, Step, StepKind};
+use crate::policy::verdict::Severity;
+
+impl Judgement {
+    /// The steps of the plan before its first control plane upgrade, and that upgrade. `None` if the plan has none.
+    pub(crate) fn steps_before_first_upgrade(&self) -> Option<(&[Step], &Step)> {
+        let steps = &self.plan_including_patch_steps()?.steps;
+        let first = steps.iter().position(|step| step.kind.moves_apiservers())?;
+        Some((&steps[..first], &steps[first]))
+    }
+
+    /// Whether the kube-apiservers run two minor versions. It is then safer to finish the upgrade than to stop.
+    pub(crate) fn is_upgrade_under_way(&self) -> bool {
+        self.control_plane.oldest < self.control_plane.newest
+    }
+
+    /// The first step before the control plane upgrade for which `--preflight` stops.
+    pub(super) fn step_that_stops_preflight(&self) -> Option<&Step> {
+        let (earlier, upgrade) = self
+            .steps_before_first_upgrade()
+            .filter(|_| self.asks_preflight)?;
+        earlier
+            .iter()
+            .find(|step| self.must_come_first(step, earlier, upgrade))
+    }
+
+    /// The kubelets for which kubeadm refuses the control plane upgrade, if `--preflight` stops for that.
+    pub(super) fn refusal_that_stops_preflight(&self) -> Option<&OldKubelets> {
+        let (_, upgrade) = (self.steps_before_first_upgrade())
+            .filter(|_| self.asks_preflight && !self.is_upgrade_under_way())?;
+        self.advice.step(upgrade.number)?.refused_for.as_ref()
+    }
+
+    /// Whether `step`, one of the `earlier` steps before `upgrade`, stops it. A blocker stops the upgrade by itself unless a
+    /// waiver accepts it, so its step does so only for the other nodes that lockstep moves.
+    fn must_come_first(&self, step: &Step, earlier: &[Step], upgrade: &Step) -> bool {
+        let (blockers, warnings): (Vec<&FindingRow>, Vec<_>) =
+            (self.findings_resolved_by(step)).partition(|it| it.severity == Severity::Blocker);
+        let is_needed = matches!(step.reason, Reason::BeforeHop { hop, .. } if hop == upgrade.to);
+        if self.is_upgrade_under_way() {
+            return is_needed && blockers.is_empty();
+        }
+        let moves_others = || {
+            self.plan_facts.lockstep
+                && step.kind == StepKind::Kubelets
+                && !self.nodes_without_excuse(step).is_empty()
+        };
+        match step.reason {
+            _ if !blockers.is_empty() => !blockers.iter().any(|it| it.fails_gate) && moves_others(),
+            _ if is_needed => true,
+            _ if !warnings.is_empty() && warnings.iter().all(|it| self.is_fully_covered_by_waivers(it)) => {
+                moves_others()
+            }
+            // It shares the fate of the step that needs it.
+            Reason::MakesWay { step: later } if warnings.is_empty() && later <= earlier.len() => {
+                moves_others()
+            }
+            _ => step.nodes.is_empty() || !self.nodes_without_excuse(step).is_empty() || !warnings.is_empty(),
+        }
+    }
+
+    fn findings_resolved_by(&self, step: &Step) -> impl Iterator<Item = &FindingRow> {
+        (self.findings.iter()).filter(|it| it.severity > Severity::Info && it.steps.contains(&step.number))
+    }
+
+    /// The nodes of a step that may not stay as they are. The others have a waiver for a finding that the step resolves, or
+    /// are leaving the cluster.
+    pub(crate) fn nodes_without_excuse<'a>(&self, step: &'a Step) -> Vec<&'a String> {
+        let findings = self.findings_resolved_by(step);
+        let accepted =
+            findings.flat_map(|own| own.nodes.iter().filter(|node| self.is_accepted_on(own, node)));
+        let excused: foldhash::HashSet<&String> = accepted.chain(&self.leaving).collect();
+        step.nodes.iter().filter(|node| !excused.contains(node)).collect()
+    }
+}

@@ -1,0 +1,323 @@
+//! What `--preflight` answers for each risk.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use super::health::with_budgets;
+use super::{Dump, eks, node, pod, skew, texts, with_info};
+use crate::support::objects::{self, Object, cluster_operator, control_plane_node, kube_proxy};
+
+const RUNS: &str = "v1.34.2";
+const SERVER: (&str, &str) = ("node-role.kubernetes.io/control-plane", "true");
+const ETCD: (&str, &str) = ("node-role.kubernetes.io/etcd", "true");
+const WAIVER: &str = "- {key: ";
+
+fn of(server: &str, objects: impl IntoIterator<Item = Object>) -> Dump {
+    Dump::of(server, objects.into_iter().map(|it| it.json))
+}
+
+fn worker(name: &str) -> Object {
+    objects::node(name, RUNS)
+}
+
+/// A healthy worker, and these objects.
+fn with_worker(more: impl IntoIterator<Item = Object>) -> Dump {
+    of(RUNS, [worker("a")].into_iter().chain(more))
+}
+
+/// Three hosts of kubeadm at 1.33 with this etcd. `change` gets the etcd pod of the last.
+fn kubeadm(etcd: &str, change: impl Fn(Object) -> Object) -> Vec<Object> {
+    let host = |name: &str| {
+        let image = format!("registry.k8s.io/etcd:{etcd}-0");
+        let member = objects::pod(&format!("etcd-{name}"), name, "etcd", &image);
+        let member = member.label("component", "etcd").static_pod();
+        let mut own = control_plane_node(name, "v1.33.4");
+        let apiserver = own
+            .iter_mut()
+            .find(|it| it.name().starts_with("kube-apiserver"))
+            .unwrap();
+        *apiserver = apiserver.clone().annotation(
+            "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint",
+            "192.0.2.1:6443",
+        );
+        own.push(if name == "cp-3" { change(member) } else { member });
+        own
+    };
+    ["cp-1", "cp-2", "cp-3"].into_iter().flat_map(host).collect()
+}
+
+fn on_system(version: &str, nodes: [(&str, &[(&str, &str)]); 2]) -> Dump {
+    let named = ["a", "b"].into_iter().zip(nodes);
+    Dump::of(
+        version,
+        named.map(|(name, (system, labels))| node(name, version, system, labels)),
+    )
+}
+
+/// A cluster for each risk, with the flags of its check and the answer.
+fn cases() -> Vec<(&'static str, Dump, &'static str, &'static str)> {
+    let next = "-t next";
+    let all = "-t next --finish-nodes";
+    let degraded = cluster_operator("ingress", "1.34.2", false).with(
+        "/status/conditions",
+        json!([{"type": "Degraded", "status": "True"}]),
+    );
+    let flatcar = node(
+        "a",
+        RUNS,
+        "Flatcar Container Linux by Kinvolk 4230.2.4 (Oklo)",
+        &[SERVER, ("kops.k8s.io/instancegroup", "a")],
+    );
+    let runtime = |node, runtime: &str| with_info(node, "containerRuntimeVersion", runtime);
+    let budget = json!([{"namespace": "shop", "name": "db", "nodes": ["a"]}]);
+    let (talos, rocky) = ("Talos (v1.13.2)", "Rocky Linux 8.10");
+    let flannel = [
+        node("s", "v1.31.9+k3s1", "", &[SERVER]),
+        node("a", "v1.31.4+k3s1", "", &[]),
+    ];
+    let chains = [worker("a"), kube_proxy("a", "v1.23.6")];
+    vec![
+        (
+            "control-plane/not-ready",
+            with_worker([worker("cp").control_plane().switched_off()]),
+            next,
+            "STOP",
+        ),
+        ("control-plane/operator", with_worker([degraded]), next, "STOP"),
+        (
+            "control-plane/etcd-patch",
+            of("v1.33.4", kubeadm("3.5.21", |it| it)),
+            next,
+            "STOP",
+        ),
+        (
+            "control-plane/etcd-image-volume",
+            Dump::of(RUNS, [runtime(flatcar, "containerd://2.0.6")]),
+            next,
+            "STOP",
+        ),
+        (
+            "node-image/last-minor",
+            on_system(RUNS, [("Talos (v1.11.2)", &[SERVER]), ("Talos (v1.11.2)", &[])]),
+            next,
+            "STOP",
+        ),
+        // The nodes get their step after the control plane.
+        ("node-image/last-minor", eks(), all, "GO"),
+        (
+            "node-image/cgroup-v1",
+            on_system("v1.34.2+rke2r1", [(rocky, &[SERVER]), ("", &[])]),
+            next,
+            "STOP",
+        ),
+        (
+            "node-image/cgroup-v1",
+            on_system("v1.34.2+rke2r1", [("", &[SERVER]), (rocky, &[])]),
+            all,
+            "GO",
+        ),
+        (
+            "node/not-ready",
+            of(RUNS, [worker("a").switched_off()]),
+            next,
+            "STOP",
+        ),
+        (
+            "node/not-ready",
+            with_worker([worker("b").switched_off()]),
+            all,
+            "GO",
+        ),
+        (
+            "node/unmanaged",
+            on_system(RUNS, [(talos, &[SERVER]), ("Acme OS", &[SERVER])]),
+            next,
+            "STOP",
+        ),
+        (
+            "node/unmanaged",
+            on_system(RUNS, [(talos, &[SERVER]), ("Acme OS", &[])]),
+            next,
+            "GO",
+        ),
+        (
+            "node/kube-proxy",
+            with_worker([kube_proxy("a", RUNS).crash_looping()]),
+            next,
+            "GO",
+        ),
+        ("node/old-iptables-chains", of(RUNS, chains), "-t 1.34", "GO"),
+        ("node/k3s-flannel", Dump::of("v1.31.9+k3s1", flannel), next, "GO"),
+        ("node/cordoned", of(RUNS, [worker("a").cordoned()]), all, "GO"),
+        (
+            "node-runtime/cri-o-minor",
+            Dump::of(RUNS, [runtime(worker("a").json, "cri-o://1.33.0")]),
+            next,
+            "GO",
+        ),
+        (
+            "add-on/cluster-autoscaler",
+            Dump::of(
+                RUNS,
+                [worker("a").json, pod("scaler", "cluster-autoscaler:v1.32.0")],
+            ),
+            next,
+            "GO",
+        ),
+        (
+            "drain/disruption-budget",
+            with_budgets(&with_worker([]), &budget),
+            all,
+            "GO",
+        ),
+    ]
+}
+
+fn answer(dump: &Dump, flags: &str) -> Value {
+    dump.report(&format!("{flags} --preflight"))["preflight"]["answer"].take()
+}
+
+#[test]
+fn each_risk_has_its_answer_and_a_waiver_ends_a_stop() {
+    let (mut seen, mut wrong) = (BTreeSet::new(), Vec::new());
+    for (key, dump, flags, expected) in cases() {
+        let report = dump.report(&format!("{flags} --preflight"));
+        let waiver = dump.write("waiver.yaml", &format!("{WAIVER}{key}, until: 2999-01-01}}"));
+        let found = json!({
+            "has the risk": texts(&report["risks"], "key").contains(&key.to_owned()),
+            "answer": report["preflight"]["answer"],
+            "accepted": answer(&dump, &format!("{flags} --accept {waiver}")),
+        });
+        if found != json!({"has the risk": true, "answer": expected, "accepted": "GO"}) {
+            wrong.push(format!("{key} {flags}: {found} {}", report["summary"]["text"]));
+        }
+        seen.insert(key.to_owned());
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+    let listed = skew(["explain"]).stdout;
+    let keys = listed.split_whitespace().filter(|word| word.contains('/'));
+    let pages = keys.map(|key| (key, skew(["explain", key]).stdout));
+    let risks: Vec<_> = pages
+        .filter(|(key, page)| page.starts_with(&format!("{key}  risk")))
+        .collect();
+    assert_eq!(seen, risks.iter().map(|it| it.0.to_owned()).collect());
+    assert!(
+        risks.iter().all(|(_, page)| page.contains("--preflight")),
+        "{risks:#?}"
+    );
+}
+
+#[test]
+fn only_a_remedy_without_a_trace_gets_a_waiver_to_paste_and_that_waiver_works() {
+    for (key, dump, flags, _) in cases().into_iter().filter(|it| it.3 == "STOP") {
+        let advice = dump.report(&format!("{flags} --preflight"))["preflight"]["advice"].take();
+        let lines = advice.as_array().unwrap().iter().map(|it| it.as_str().unwrap());
+        let waivers: Vec<&str> = lines.filter(|it| it.starts_with(WAIVER)).collect();
+        let is_traceless = key.contains("/etcd-") || key == "node-image/cgroup-v1";
+        assert_eq!(waivers.len(), usize::from(is_traceless), "{key}: {advice}");
+        if is_traceless {
+            assert!(waivers[0].contains("nodes: [\""), "{advice}");
+            let file = dump.write("pasted.yaml", waivers[0]);
+            assert_eq!(answer(&dump, &format!("{flags} --accept {file}")), "GO", "{key}");
+            let runbook = dump.run(&format!("{flags} -o runbook")).stdout;
+            assert!(runbook.contains("--accept FILE"), "{runbook}");
+        }
+    }
+}
+
+#[test]
+fn a_risk_of_the_step_does_not_stop_an_upgrade_that_is_under_way() {
+    let mut objects = kubeadm("3.5.21", |it| it);
+    objects.retain(|it| it.name() != "kube-apiserver-cp-1");
+    objects.push(objects::control_plane_pod("kube-apiserver", "cp-1", RUNS));
+    let dump = of("v1.33.4", objects);
+    assert_eq!(
+        texts(&dump.report("-t 1.34")["risks"], "key"),
+        ["control-plane/etcd-patch"]
+    );
+    assert_eq!(answer(&dump, "-t 1.34"), "GO");
+}
+
+#[test]
+fn an_etcd_pod_that_has_never_run_is_down() {
+    let pending = |it: Object| it.with("/status", json!({"phase": "Pending"}));
+    assert_eq!(
+        answer(&of("v1.33.4", kubeadm("3.5.26", |it| it)), "-t 1.34"),
+        "GO"
+    );
+    assert_eq!(
+        answer(&of("v1.33.4", kubeadm("3.5.26", pending)), "-t 1.34"),
+        "STOP"
+    );
+}
+
+#[test]
+fn a_member_of_etcd_without_a_vote_is_down_also_in_a_wait_and_a_saved_file() {
+    for (labels, vote, is_down) in [
+        (&[SERVER, ETCD][..], "False", true),
+        (&[SERVER, ETCD], "True", false),
+        (&[SERVER], "False", false),
+    ] {
+        let version = "v1.35.6+k3s1";
+        let mut last = node("s-2", version, "", labels);
+        let conditions = last["status"]["conditions"].as_array_mut().unwrap();
+        conditions.push(json!({"type": "EtcdIsVoter", "status": vote}));
+        let dump = Dump::of(version, [node("s-1", version, "", &[SERVER, ETCD]), last]);
+        for dump in [dump.saved(""), dump.saved("--redact"), dump] {
+            assert_eq!(answer(&dump, "-t 1.36") == "STOP", is_down, "{labels:?} {vote}");
+            dump.run("wait control-plane=1.35")
+                .ends(if is_down { 2 } else { 0 });
+        }
+    }
+}
+
+#[test]
+fn a_managers_pod_need_not_run_if_it_is_replaced_or_its_worker_is_leaving() {
+    let manager = |node: &str| {
+        let image = format!("registry.k8s.io/provider-aws/cloud-controller-manager:{RUNS}");
+        let own = objects::pod(
+            &format!("manager-{node}"),
+            node,
+            "cloud-controller-manager",
+            &image,
+        );
+        own.of_daemon_set("manager-5d8f7")
+            .with("/metadata/ownerReferences/0/kind", json!("ReplicaSet"))
+    };
+    let dead = || worker("b").switched_off();
+    for (more, expected) in [
+        (vec![dead(), manager("b").terminating(), manager("a")], "GO"),
+        (
+            vec![dead().tainted("ToBeDeletedByClusterAutoscaler"), manager("b")],
+            "GO",
+        ),
+        (vec![dead(), manager("b").terminating()], "STOP"),
+        (vec![dead(), manager("b"), manager("a")], "STOP"),
+    ] {
+        let names: Vec<String> = more.iter().map(|it| it.name().to_owned()).collect();
+        assert_eq!(answer(&with_worker(more), "-t 1.35"), expected, "{names:?}");
+    }
+}
+
+#[test]
+fn a_kube_proxy_that_cannot_run_hides_no_other_on_its_node() {
+    let own = || kube_proxy("a", RUNS);
+    for (own, verdict) in [
+        (own(), "ready"),
+        (own().starting(), "ready"),
+        (own().crash_looping(), "blocked"),
+        (own().never_pulled(), "blocked"),
+    ] {
+        let old = objects::daemon_set(
+            ("add-ons", "proxy"),
+            &["a"],
+            "registry.k8s.io/kube-proxy:v1.31.1",
+            &[],
+        );
+        let dump = with_worker(old.into_iter().chain([own]));
+        for dump in [dump.saved(""), dump] {
+            assert_eq!(dump.report("-t 1.35")["verdict"], verdict);
+        }
+    }
+}
