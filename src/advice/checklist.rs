@@ -468,10 +468,10 @@ pub(super) fn checklist_after_steps(
         } else {
             (to.number() >= ending.finished_from).then_some(ending.finished)
         };
-        let rows = reached.into_iter().chain(last);
-        tasks.extend(
-            rows.map(|row| script.write_task_with_precautions(TaskDraft::new(row, Subject::Cluster, to))),
-        );
+        let templates = reached.into_iter().chain(last);
+        tasks.extend(templates.map(|template| {
+            script.write_task_with_precautions(TaskDraft::new(template, Subject::Cluster, to))
+        }));
     }
     tasks
 }

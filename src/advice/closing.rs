@@ -77,9 +77,9 @@ pub(super) fn reprint_and_verify_tasks(
     }
     let flags = script.kubectl_skew_flags(PrintedCommand::RepeatedRun);
     let typed = script.target_as_shell_word(&rest.goal);
-    let draft = |row: &'static TaskTemplate, target: &str| TaskDraft {
+    let draft = |template: &'static TaskTemplate, target: &str| TaskDraft {
         placeholders: vec![("question", format!("--target {target}{flags}"))],
-        ..TaskDraft::new(row, Subject::Cluster, to)
+        ..TaskDraft::new(template, Subject::Cluster, to)
     };
     let again = draft(&general::PRINT_AGAIN, &typed);
     // A command for a whole pool or cluster may have taken the older nodes along. After an emulation only the nodes

@@ -34,14 +34,14 @@ pub(super) fn add_cloud_manager_upgrade_tasks(
             continue;
         }
         let oldest = policy.oldest_allowed_minor(MANAGER, step.to, None);
-        let (row, awaited) = if plan.steps[place + 1..].iter().any(Step::raises_apiserver_minor) {
+        let (template, awaited) = if plan.steps[place + 1..].iter().any(Step::raises_apiserver_minor) {
             (&general::CLOUD_MANAGER, step.to)
         } else if runs < oldest {
             (&general::CLOUD_MANAGER_OUT, oldest)
         } else {
             (&general::CLOUD_MANAGER_LAST, runs)
         };
-        let mut draft = TaskDraft::new(row, Subject::Component(MANAGER.name()), step.to);
+        let mut draft = TaskDraft::new(template, Subject::Component(MANAGER.name()), step.to);
         draft.is_by_minor = true;
         draft
             .notes

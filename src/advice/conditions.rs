@@ -112,11 +112,12 @@ mod tests {
         );
         let word = regex_lite::Regex::new(r"\{(\w+):([^|}?]+)[|}]").unwrap();
         let mut used = 0;
-        let folder = |name| std::fs::read_dir(format!("{}/src/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        let folder =
+            |name| glob::glob(&format!("{}/src/{name}/**/*.rs", env!("CARGO_MANIFEST_DIR"))).unwrap();
         let files = folder("advice").chain(folder("platforms")).map(Result::unwrap);
         // That file has no template, only the misspelt examples of its own test.
-        for file in files.filter(|file| file.file_name() != "words.rs") {
-            let text = std::fs::read_to_string(file.path()).unwrap();
+        for file in files.filter(|file| !file.ends_with("words.rs")) {
+            let text = std::fs::read_to_string(file).unwrap();
             let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
             for (whole, [test, name]) in code
                 .flat_map(|line| word.captures_iter(line))

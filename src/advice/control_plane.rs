@@ -31,14 +31,14 @@ pub(super) fn control_plane_tasks_and_replaced_nodes(
 ) -> (Vec<Task>, Vec<usize>) {
     let is_up = cluster.direction == Direction::Up;
     let (to, number) = (step.to, step.to.number());
-    let row = match cluster.direction {
+    let template = match cluster.direction {
         Direction::Up if cluster.would_downgrade_control_plane(step.to) => &general::OLDER_SERVERS,
         Direction::Up => match (
             cluster.platform.patches_itself,
             cluster.platform.control_plane_below,
         ) {
-            (Some(row), _) if cluster.is_patching => row,
-            (_, Some((minor, row))) if number < minor => row,
+            (Some(template), _) if cluster.is_patching => template,
+            (_, Some((minor, template))) if number < minor => template,
             _ => cluster.platform.control_plane,
         },
         Direction::Down => cluster
@@ -46,7 +46,7 @@ pub(super) fn control_plane_tasks_and_replaced_nodes(
             .control_plane_back
             .unwrap_or(&general::CONTROL_PLANE_BACK),
     };
-    let mut draft = TaskDraft::new(row, Subject::ControlPlane, to);
+    let mut draft = TaskDraft::new(template, Subject::ControlPlane, to);
     draft.is_vendors_choice = cluster.vendor_chooses_patch(None);
     draft.placeholders.push(("from", step.from.to_string()));
     if let Some(note) = cluster.platform.if_skipping.filter(|_| to > step.from.next()) {
@@ -54,8 +54,8 @@ pub(super) fn control_plane_tasks_and_replaced_nodes(
     }
     let planned = cluster.indices_of(&step.nodes);
     let moved = nodes_moving_with_control_plane(cluster, step, &planned);
-    let is_own_row = is_up && !cluster.would_downgrade_control_plane(step.to);
-    draft.newest = newest_running_release_in_scope(cluster, row, to).filter(|_| is_up);
+    let is_own_template = is_up && !cluster.would_downgrade_control_plane(step.to);
+    draft.newest = newest_running_release_in_scope(cluster, template, to).filter(|_| is_up);
     let is_kubeadm = kubeadm::manages_control_plane(cluster);
     let servers = match cluster.direction {
         Direction::Up if is_kubeadm => kubeadm::servers_in_upgrade_order(cluster, step),
@@ -69,7 +69,7 @@ pub(super) fn control_plane_tasks_and_replaced_nodes(
     cluster.record_planned_node_version(&planned, step.to);
     cluster.record_node_version_as_side_effect(&moved, step.to);
     cluster.record_planned_workload_version(&step.workloads, step.to);
-    if is_own_row && PlatformSpec::of_local_cluster(cluster.inventory).is_some() {
+    if is_own_template && PlatformSpec::of_local_cluster(cluster.inventory).is_some() {
         cluster.record_kube_proxy_version_as_side_effect(step.to);
     }
     cluster.control_plane = to;
@@ -119,7 +119,7 @@ pub(super) fn control_plane_tasks_and_replaced_nodes(
         }
     };
     // A step that only waits for the vendor's patch replaces nothing.
-    let acts = !(cluster.is_patching && row.reach == TaskScope::Nothing);
+    let acts = !(cluster.is_patching && template.reach == TaskScope::Nothing);
     let is_announced = |&node: &usize| acts && !(servers.contains(&node) && planned.contains(&node));
     (tasks, moved.into_iter().filter(is_announced).collect())
 }
@@ -172,12 +172,12 @@ fn nodes_moving_with_control_plane(
 
 /// The task template for upgrading control plane nodes one by one, if the platform does it that way, as k3s does.
 fn one_by_one_server_template(cluster: &SimulatedCluster<'_>) -> Option<&'static TaskTemplate> {
-    let mut rows = cluster
+    let mut templates = cluster
         .platform
         .upgraders
         .iter()
         .filter_map(|upgrader| upgrader.server);
-    rows.find(|row| row.runs_node_by_node())
+    templates.find(|template| template.runs_node_by_node())
 }
 
 /// The `moved_nodes` of a control plane upgrade in the order in which the operator upgrades them one by one; empty if one
@@ -207,12 +207,12 @@ fn upgrade_task_per_server(
     servers: &[usize],
     wait_for_step: WaitCommands,
 ) -> Vec<TaskDraft> {
-    let row = one_by_one_server_template(cluster).unwrap_or(&general::HOST);
+    let template = one_by_one_server_template(cluster).unwrap_or(&general::HOST);
     let mut wait_for_step = Some(wait_for_step);
     let drafts = servers.iter().enumerate().map(|(place, &node)| {
         let own = cluster.node(node);
         let name = script.name_as_shell_word(&own.name);
-        let mut draft = TaskDraft::new(row, Subject::Node(own.name.clone()), step.to);
+        let mut draft = TaskDraft::new(template, Subject::Node(own.name.clone()), step.to);
         let mut wait = WaitCommands::default();
         wait.add_condition(
             &format!("node/{name}"),
@@ -350,17 +350,17 @@ pub(super) fn single_component_step_tasks(
     {
         return tasks;
     }
-    let row = match step.kind {
+    let template = match step.kind {
         StepKind::Emulation => cluster.platform.emulation,
         _ if is_repaired => &general::ONLY_WAIT,
-        StepKind::KubeProxy if let Some(row) = instead_of_repeating => row,
+        StepKind::KubeProxy if let Some(template) = instead_of_repeating => template,
         StepKind::KubeProxy if !is_kubeadm => &general::GOES_ON,
         _ if is_own && !repairs => cluster.platform.component_back,
         _ => &general::COMPONENT,
     };
     let name = step.component.map(Component::name);
     let mut draft = TaskDraft::new(
-        row,
+        template,
         name.map_or(Subject::ControlPlane, Subject::Component),
         step.to,
     );
@@ -436,9 +436,9 @@ fn repeat_interrupted_upgrade(
             (step.from, step.to),
         )
     } else if cluster.platform.habits.sets_one_version && !cluster.would_downgrade_control_plane(step.to) {
-        let row = cluster.platform.control_plane;
-        let mut draft = TaskDraft::new(row, Subject::ControlPlane, step.to);
-        draft.newest = newest_running_release_in_scope(cluster, row, step.to);
+        let template = cluster.platform.control_plane;
+        let mut draft = TaskDraft::new(template, Subject::ControlPlane, step.to);
+        draft.newest = newest_running_release_in_scope(cluster, template, step.to);
         procedure::add_platform_details_to_repeated_upgrade(&mut draft, cluster, script);
         cluster.record_node_version_as_side_effect(
             &nodes_moving_with_control_plane(cluster, step, &[]),

@@ -149,11 +149,11 @@ pub(super) fn uncordon_one_task(
     node: usize,
 ) -> Task {
     let own = cluster.node(node);
-    let (row, minor) = match cluster.node_minor_after_steps(node) {
+    let (template, minor) = match cluster.node_minor_after_steps(node) {
         Some(minor) => (&general::UNCORDON, minor),
         None => (&general::UNCORDON_UNREAD, cluster.control_plane),
     };
-    let mut draft = TaskDraft::new(row, Subject::Node(own.name.clone()), minor);
+    let mut draft = TaskDraft::new(template, Subject::Node(own.name.clone()), minor);
     let name = script.name_as_shell_word(&own.name);
     let mut wait = WaitCommands::default();
     wait.add_conditions_for_host(cluster, (node, &name), minor);

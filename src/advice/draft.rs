@@ -1,4 +1,4 @@
-//! A task as values: its row, its notes, its hosts and its wait. `script` writes its text.
+//! A task as values: its template, its notes, its hosts and its wait. `script` writes its text.
 
 use super::hosts::{CommandHosts, PackageManager};
 use super::model::{PoolMove, Subject};

@@ -152,18 +152,18 @@ fn kube_proxy_update_template(
     }
     let is_standard = daemon_set_name(step).is_none_or(|name| name == "kube-proxy");
     match cluster.platform.kube_proxy {
-        KubeProxyUpdate::AddOn(row) if is_standard => row,
+        KubeProxyUpdate::AddOn(template) if is_standard => template,
         _ if !is_up => &general::KUBE_PROXY_IMAGE,
-        KubeProxyUpdate::All(row) => row,
+        KubeProxyUpdate::All(template) => template,
         KubeProxyUpdate::WithPool if kube_proxy_changes_with_pool(cluster, nodes) => {
             cluster.upgrader(nodes[0]).upgrade
         }
-        KubeProxyUpdate::ToControlPlane(row)
+        KubeProxyUpdate::ToControlPlane(template)
             if is_standard
                 && step.to == cluster.control_plane
                 && !cluster.would_downgrade_control_plane(step.to) =>
         {
-            row
+            template
         }
         KubeProxyUpdate::AddOn(_) | KubeProxyUpdate::Image => {
             match (daemon_set_name(step), image_repository(cluster, step, nodes)) {

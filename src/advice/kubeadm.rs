@@ -1,4 +1,4 @@
-//! kubeadm's procedure: the order of the control-plane hosts, and the row for each host, component and kubelet.
+//! kubeadm's procedure: the order of the control-plane hosts, and the template for each host, component and kubelet.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -135,14 +135,14 @@ pub(super) fn upgrade_task_per_server(
     for (place, &node) in servers.iter().enumerate() {
         // The pods do not show whether an earlier `apply` has ended, so every list of servers begins with one.
         let applies = place == 0;
-        let row = if applies {
+        let template = if applies {
             &kubeadm::APPLY
         } else {
             &kubeadm::FOLLOW
         };
         let own = cluster.node(node);
         let name = script.name_as_shell_word(&own.name);
-        let mut draft = TaskDraft::new(row, Subject::Node(own.name.clone()), step.to);
+        let mut draft = TaskDraft::new(template, Subject::Node(own.name.clone()), step.to);
         draft.newest = newest;
         draft.packages = cluster.package_manager_of(node);
         if draft.packages.is_none() {

@@ -1,5 +1,5 @@
-//! What the plays of Kubespray need besides their rows: the hosts of `--limit`, the patch of etcd, and what the last play
-//! leaves.
+//! What the plays of Kubespray need besides their templates: the hosts of `--limit`, the patch of etcd, and what the last
+//! play leaves.
 
 use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
@@ -54,7 +54,7 @@ pub(super) fn limit_ansible_play_to_nodes(
 
 /// The reminder to run a play for a worker, for the end of a runbook whose last play is for the control plane.
 pub(super) fn reminder_to_run_worker_play(script: &RunbookWriter) -> Option<&'static str> {
-    let mut procedures = script.templates.iter().map(|row| row.procedure);
+    let mut procedures = script.templates.iter().map(|template| template.procedure);
     let last = procedures.rfind(|it| {
         matches!(
             it,

@@ -2,10 +2,10 @@
 //! commands or instructions. This stage comes after the plan and changes none of its steps. It takes values and gives
 //! values, and the program never runs a command that it writes.
 //!
-//! `cluster` follows the versions through the steps. `control_plane`, `nodes` and `kube_proxy` choose among the rows of
+//! `cluster` follows the versions through the steps. `control_plane`, `nodes` and `kube_proxy` choose among the templates of
 //! `platforms` for a step. `cluster_api`, `etcd`, `fargate`, `k0s`, `kops`, `kubeadm`, `kubespray` and `talos` have the code
-//! that a platform needs besides its rows, and `procedure` calls the code that a row names. `deadline` gives each pool its
-//! own deadline, `batch` has the nodes that one command replaces, `selection` names the nodes for a `wait`, and `loops` the
+//! that a platform needs besides its templates, and `procedure` calls the code that a template names. `deadline` gives each
+//! pool its own deadline, `batch` has the nodes that one command replaces, `selection` names the nodes for a `wait`, and `loops` the
 //! `hosts` of a loop. The result is a `draft`, whose text `access`, `conditions`, `words`, `script` and `shell` write.
 //!
 //! `checklist` has the lists before and after the steps, `checks` their sentences, `cordoned` and `cloud_manager` the

@@ -354,6 +354,8 @@ pub struct Task {
     pub(crate) said_earlier: Vec<String>,
     /// The task's part of [`StepAdvice::recovery`].
     pub(crate) recovery: Vec<String>,
+    /// Whether the task's commands run `kubectl drain`.
+    pub(crate) drains: bool,
     pub(super) source: &'static str,
     pub(super) tested: Tested,
     pub(super) purpose: TaskPurpose,

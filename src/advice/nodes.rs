@@ -29,12 +29,12 @@ pub(super) fn node_tasks_and_replaced_nodes(
 ) -> (Vec<Task>, Vec<usize>) {
     let to = deadlines.step.to;
     let for_all = talos::template_if_step_upgrades_all_kubelets(cluster, nodes, to);
-    let row_of = |cluster: &SimulatedCluster<'_>, node| match cluster.direction {
+    let template_of = |cluster: &SimulatedCluster<'_>, node| match cluster.direction {
         _ if cluster.reached_minor_as_side_effect(node, to) => &general::ONLY_WAIT,
-        _ if let Some(row) = for_all
+        _ if let Some(template) = for_all
             && talos::manages_node(cluster, node) =>
         {
-            row
+            template
         }
         Direction::Down => node_rollback_template(cluster, node),
         Direction::Up => node_upgrade_template(cluster, node, to),
@@ -43,14 +43,14 @@ pub(super) fn node_tasks_and_replaced_nodes(
     let are_many = cordoned::cordoned_nodes_to_uncordon(cluster).len() > selection::MOST_NAMES;
     let is_cordoned = |cluster: &SimulatedCluster<'_>, node| {
         cluster.node(node).cordoned
-            && row_of(cluster, node).reach == TaskScope::DrainedHosts
+            && template_of(cluster, node).reach == TaskScope::DrainedHosts
             && !cluster.node(node).is_being_removed_or_stopped()
     };
     let leaders = map_nodes_to_leader_of_role_upgrade(cluster, nodes, to);
     let mut parts = split_by_key(nodes, |node| {
         let node = leaders.get(&node).copied().unwrap_or(node);
-        let (own, row) = (cluster.node(node), row_of(cluster, node));
-        let is_by_host = row.runs_node_by_node();
+        let (own, template) = (cluster.node(node), template_of(cluster, node));
+        let is_by_host = template.runs_node_by_node();
         let is_back = cluster.direction == Direction::Down;
         let is_server = (is_by_host || is_back) && cluster.is_server(node);
         let alone = (is_server || is_cordoned(cluster, node) && !are_many).then_some(node);
@@ -65,7 +65,7 @@ pub(super) fn node_tasks_and_replaced_nodes(
             .as_ref()
             .filter(|_| is_by_host && cluster.is_patching);
         let pool = (!upgrader.0.makes_pools).then_some(&own.pool);
-        (pool, row, upgrader, alone, host, packages, patch)
+        (pool, template, upgrader, alone, host, packages, patch)
     });
     for part in &mut parts {
         part.sort_by_key(|node| leaders.get(node) != Some(node));
@@ -104,10 +104,10 @@ pub(super) fn node_tasks_and_replaced_nodes(
     let to_uncordon: Vec<usize> = (0..parts.len())
         .filter(|&place| is_cordoned(cluster, parts[place][0]))
         .collect();
-    // An earlier task of this step may have carried the nodes along, so the row is chosen again.
+    // An earlier task of this step may have carried the nodes along, so the template is chosen again.
     let (mut tasks, mut others) = (Vec::new(), Vec::new());
     for (place, part) in parts.iter().enumerate() {
-        let row = template_or_request_to_replan(cluster, row_of(cluster, part[0]), part[0], to);
+        let template = template_or_request_to_replan(cluster, template_of(cluster, part[0]), part[0], to);
         if are_many && to_uncordon.first() == Some(&place) {
             tasks.push(cordoned::uncordon_many_task(
                 cluster,
@@ -116,7 +116,7 @@ pub(super) fn node_tasks_and_replaced_nodes(
             ));
         }
         let (task, carried) =
-            node_task_and_nodes_taken_along(cluster, script, deadlines, row, part, are_many);
+            node_task_and_nodes_taken_along(cluster, script, deadlines, template, part, are_many);
         tasks.push(task);
         others.extend(carried);
         if to_uncordon.contains(&place) && !are_many {
@@ -162,10 +162,10 @@ fn map_nodes_to_leader_of_role_upgrade(
 /// The task template for upgrading this node to `to`.
 fn node_upgrade_template(cluster: &SimulatedCluster<'_>, node: usize, to: Minor) -> &'static TaskTemplate {
     let upgrader = cluster.upgrader(node);
-    if let Some(row) = upgrader.new_pool.filter(|_| cluster.needs_new_pool(node)) {
-        row
-    } else if let Some(row) = cluster.manual_template_if_tool_overshoots(node, to) {
-        row
+    if let Some(template) = upgrader.new_pool.filter(|_| cluster.needs_new_pool(node)) {
+        template
+    } else if let Some(template) = cluster.manual_template_if_tool_overshoots(node, to) {
+        template
     } else if upgrader.upgrade.reach == TaskScope::AllNodes
         && cluster.would_downgrade_control_plane(cluster.control_plane)
     {
@@ -211,7 +211,7 @@ fn template_or_request_to_replan(
 fn node_rollback_template(cluster: &SimulatedCluster<'_>, node: usize) -> &'static TaskTemplate {
     match cluster.upgrader(node).back {
         _ if cluster.is_server(node) => &general::CONTROL_PLANE_NODE_BACK,
-        NodeRollback::By(row) => row,
+        NodeRollback::By(template) => template,
         NodeRollback::WithControlPlane { .. } => &general::NODES_BACK,
     }
 }

@@ -1,4 +1,4 @@
-//! Completes a task with the code of the [`SpecialProcedure`] that its row names.
+//! Completes a task with the code of the [`SpecialProcedure`] that its template names.
 
 use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;

@@ -1,4 +1,4 @@
-//! Turns a row into the instructions and blocks of a task, and collects the variables that they use.
+//! Turns a template into the instructions and blocks of a task, and collects the variables that they use.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,7 +18,7 @@ use crate::hints::Choice;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan};
-use crate::platforms::{OperatorInput, PlatformSpec, TaskPurpose, TaskTemplate, general};
+use crate::platforms::{OperatorInput, PlatformSpec, TaskPurpose, TaskScope, TaskTemplate, general};
 use crate::policy::goal::TargetVersion;
 use crate::run_flags::{PrintedCommand, RunFlags};
 
@@ -244,7 +244,7 @@ impl RunbookWriter {
         previews.extend(
             draft
                 .preparation
-                .map(|row| self.write_task("", draft.draft_with_same_placeholders(row))),
+                .map(|template| self.write_task("", draft.draft_with_same_placeholders(template))),
         );
         match self
             .of_step
@@ -279,8 +279,8 @@ impl RunbookWriter {
             None => {}
         }
         self.note_if_target_patch_is_not_installed(&mut draft);
-        if let Some(row) = precautions.follow_up {
-            let task = self.write_task("", draft.draft_with_same_placeholders(row));
+        if let Some(template) = precautions.follow_up {
+            let task = self.write_task("", draft.draft_with_same_placeholders(template));
             if !self.of_step.follow_ups.contains(&task) {
                 self.of_step.follow_ups.push(task);
             }
@@ -294,9 +294,9 @@ impl RunbookWriter {
     /// The checkboxes that preview the draft's command, such as a dry run, without those that an earlier task has.
     pub(super) fn previews_not_yet_written(&mut self, draft: &TaskDraft) -> Vec<Task> {
         let precautions = draft.precautions;
-        let preview = |row: &&'static TaskTemplate| {
-            let is_new = self.previewed.insert((row.text, draft.to));
-            is_new.then(|| self.write_task(precautions.warning, draft.draft_with_same_placeholders(row)))
+        let preview = |template: &&'static TaskTemplate| {
+            let is_new = self.previewed.insert((template.text, draft.to));
+            is_new.then(|| self.write_task(precautions.warning, draft.draft_with_same_placeholders(template)))
         };
         precautions.previews.iter().filter_map(preview).collect()
     }
@@ -306,6 +306,8 @@ impl RunbookWriter {
             draft.template.runs_node_by_node(),
             draft.template.text.contains("{node}")
         );
+        let is_draining = draft.template.reach == TaskScope::DrainedHosts;
+        debug_assert_eq!(is_draining, draft.template.text.contains("kubectl drain "));
         let own = draft.template.text.lines();
         let mut own = own.filter(|line| *line != OTHERS_RUN || !draft.others_run.is_empty());
         let title = draft.template.has_title().then(|| own.next()).flatten();
@@ -343,6 +345,7 @@ impl RunbookWriter {
             parts,
             said_earlier,
             recovery,
+            drains: is_draining && draft.hosts.is_some(),
             source: draft.template.source,
             tested: draft.template.tested,
             purpose: draft.template.purpose,

@@ -350,7 +350,7 @@ fn step_drains_node(cluster: &SimulatedCluster<'_>, step: &Step, node: usize) ->
             && cluster
                 .upgrader(node)
                 .server
-                .is_some_and(|row| row.reach == TaskScope::Hosts)
+                .is_some_and(|template| template.reach == TaskScope::Hosts)
             && cluster.direction == Direction::Up;
     !(own.fargate
         || is_restarted
@@ -377,6 +377,7 @@ fn text_only_task(text: String, source: &'static str) -> Task {
         parts: vec![Part::Instruction(vec![text])],
         said_earlier: Vec::new(),
         recovery: Vec::new(),
+        drains: false,
         source,
         tested: Tested::Text,
         purpose: TaskPurpose::Change,

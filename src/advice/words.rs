@@ -1,4 +1,4 @@
-//! The words that a template may have in braces. `platforms::row` explains the templates, and `script` fills them in.
+//! The words that a template may have in braces. `platforms::template` explains the templates, and `script` fills them in.
 //!
 //! A word is a [`CommonPlaceholder`], a condition, a value that its platform asks the operator for, or one that the
 //! code of a task puts into its draft. The test below lists the last kind.
@@ -75,15 +75,15 @@ mod tests {
 
     /// The code without comments of each file in this folder of `src`, apart from the `skipped` file.
     fn code_in(folder: &str, skipped: &str) -> Vec<(String, String)> {
-        let files = std::fs::read_dir(format!("{}/src/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        let files = glob::glob(&format!("{}/src/{folder}/**/*.rs", env!("CARGO_MANIFEST_DIR"))).unwrap();
         let files = files
             .map(Result::unwrap)
-            .filter(|file| file.file_name() != skipped);
-        let read = |file: std::fs::DirEntry| {
-            let text = std::fs::read_to_string(file.path()).unwrap();
+            .filter(|file| file.file_name() != Some(skipped.as_ref()));
+        let read = |file: std::path::PathBuf| {
+            let text = std::fs::read_to_string(&file).unwrap();
             let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
             (
-                file.file_name().into_string().unwrap(),
+                file.file_name().unwrap().display().to_string(),
                 Vec::from_iter(code).join("\n"),
             )
         };

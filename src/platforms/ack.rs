@@ -1,11 +1,11 @@
 //! Alibaba Cloud Container Service for Kubernetes.
 
 use super::limits::{PlatformLimits, kubelet_limit};
-use super::row::{TaskTemplate, instruction_template};
 use super::spec::{
     KubeProxyUpdate, MANAGED, NO_HABITS, PlatformMarker, PlatformSpec, PoolLabel, UpgradeBehaviour,
     undocumented_rollback,
 };
+use super::template::{TaskTemplate, instruction_template};
 use super::upgrader::{BY_HAND, NodeCondition, NodeUpgrader, UpgradeGroup};
 
 /// The two labels of a node pool. <https://www.alibabacloud.com/help/en/ack/>

@@ -2,12 +2,12 @@
 
 use super::hazards::{ImageEndOfSupport, ImageMarker, Source, SourcedHint};
 use super::limits::{PlatformLimits, kubelet_limit};
-use super::row::Tested::Rehearsal;
-use super::row::{ChecklistTopic, TaskTemplate, command_template, instruction_template};
 use super::spec::{
     MANAGED, Offered, OperatorInput, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, WayBack,
     behaviour_that_updates_kube_proxy,
 };
+use super::template::Tested::Rehearsal;
+use super::template::{ChecklistTopic, TaskTemplate, command_template, instruction_template};
 use super::upgrader::{AUTOMATIC, BY_HAND, NodeCondition, NodeUpgrader, UpgradeGroup};
 use super::{general, karpenter};
 use crate::inventory::labels::AKS_OS_SKU;

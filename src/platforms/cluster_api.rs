@@ -1,10 +1,10 @@
 //! Cluster API, which upgrades clusters of other distributions from a management cluster.
 
-use super::row::{ChecklistTopic, SpecialProcedure, TaskTemplate, instruction_template};
 use super::spec::{
     KubeProxyUpdate, LostWhenLagging, Offered, PlatformMarker, PlatformSpec, PoolLabel, SELF_MANAGED,
     UpgradeBehaviour, WayBack, behaviour_that_updates_kube_proxy,
 };
+use super::template::{ChecklistTopic, SpecialProcedure, TaskTemplate, instruction_template};
 use super::upgrader::{AUTOMATIC, BY_HAND, NodeCondition, NodeUpgrader, UpgradeGroup};
 use super::{general, rancher};
 

@@ -1,11 +1,11 @@
 //! DigitalOcean Kubernetes.
 
 use super::hazards::{Source, SourcedHint};
-use super::row::{TaskTemplate, instruction_template};
 use super::spec::{
     MANAGED, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, UpgradeBehaviour,
     behaviour_that_updates_kube_proxy, undocumented_rollback,
 };
+use super::template::{TaskTemplate, instruction_template};
 use super::upgrader::{AUTOMATIC, NodeUpgrader};
 
 /// The label of a node pool. <https://docs.digitalocean.com/products/kubernetes/details/managed/>

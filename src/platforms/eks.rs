@@ -3,14 +3,14 @@
 use super::general;
 use super::hazards::{ImageEndOfSupport, ImageMarker, Source, SourcedHint};
 use super::limits::PlatformLimits;
-use super::row::Tested::{Rehearsal, Shell};
-use super::row::{
-    ChecklistItem, ChecklistTopic, NO_PRECAUTIONS, Precautions, SpecialProcedure, TaskPurpose, TaskScope,
-    TaskTemplate, command_template, instruction_template,
-};
 use super::spec::{
     KubeProxyUpdate, MANAGED, Offered, OperatorInput, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes,
     SELF_MANAGED, VariantMarker, WayBack, undocumented_rollback,
+};
+use super::template::Tested::{Rehearsal, Shell};
+use super::template::{
+    ChecklistItem, ChecklistTopic, NO_PRECAUTIONS, Precautions, SpecialProcedure, TaskPurpose, TaskScope,
+    TaskTemplate, command_template, instruction_template,
 };
 use super::upgrader::{
     AUTOMATIC, BY_HAND, KeptByUpgrade, NodeCondition, NodeRollback, NodeUpgrader, UpgradeGroup,

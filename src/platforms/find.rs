@@ -1,10 +1,10 @@
 //! Finds the platform that upgrades a cluster, and the upgrader of each of its nodes.
 
-use super::row::{ChecklistItem, ChecklistTopic};
 use super::spec::{
     Lockstep, Offered, PlatformCloudManager, PlatformSpec, SELF_MANAGED, UpgradeBehaviour, VariantMarker,
     WayBack,
 };
+use super::template::{ChecklistItem, ChecklistTopic};
 use super::upgrader::NodeUpgrader;
 use super::{ALL, cluster_api, eks, general, local, others};
 use crate::inventory::apiservers::Apiservers;

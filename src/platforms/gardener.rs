@@ -1,10 +1,10 @@
 //! The shoot clusters of Gardener.
 
 use super::limits::{PlatformLimits, kubelet_limit};
-use super::row::{TaskTemplate, instruction_template};
 use super::spec::{
     KubeProxyUpdate, MANAGED, Offered, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, WayBack,
 };
+use super::template::{TaskTemplate, instruction_template};
 use super::upgrader::{BY_HAND, FollowsControlPlane, NodeCondition, NodeUpgrader, UpgradeGroup};
 
 const POOL: &str = "worker.gardener.cloud/pool";

@@ -2,9 +2,11 @@
 
 use std::ops::RangeInclusive;
 
-use super::row::Tested::Shell;
-use super::row::{MinorNote, TaskPurpose, TaskScope, TaskTemplate, command_template, instruction_template};
 use super::spec::{EVERY_MINOR, KubeProxyUpdate, PlatformSpec, SELF_MANAGED};
+use super::template::Tested::Shell;
+use super::template::{
+    MinorNote, TaskPurpose, TaskScope, TaskTemplate, command_template, instruction_template,
+};
 use super::upgrader::{BY_HAND, NodeCondition, NodeUpgrader};
 
 pub(crate) static UNKNOWN: PlatformSpec = PlatformSpec {

@@ -2,11 +2,11 @@
 
 use super::hazards::{Source, SourcedHint};
 use super::limits::{PlatformLimits, kubelet_limit};
-use super::row::Tested::Rehearsal;
-use super::row::{ChecklistTopic, TaskTemplate, command_template, instruction_template};
 use super::spec::{
     MANAGED, Offered, OperatorInput, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, WayBack,
 };
+use super::template::Tested::Rehearsal;
+use super::template::{ChecklistTopic, TaskTemplate, command_template, instruction_template};
 use super::upgrader::{
     AUTOMATIC, BY_HAND, FollowsControlPlane, NodeCondition, NodeRollback, NodeUpgrader, UpgradeGroup,
 };

@@ -1,8 +1,8 @@
 //! OpenShift with hosted control planes, which includes ROSA and ARO of that kind.
 
 use super::limits::PlatformLimits;
-use super::row::{TaskTemplate, instruction_template};
 use super::spec::{MANAGED, Offered, PlatformMarker, PlatformSpec, PoolLabel, WayBack};
+use super::template::{TaskTemplate, instruction_template};
 use super::upgrader::{BY_HAND, NodeCondition, NodeUpgrader, UpgradeGroup};
 
 const POOL: &str = "hypershift.openshift.io/nodePool";

@@ -1,8 +1,8 @@
 //! IBM Cloud Kubernetes Service (IKS), and Red Hat OpenShift on IBM Cloud (ROKS).
 
 use super::limits::{PlatformLimits, kubelet_limit};
-use super::row::{TaskTemplate, instruction_template};
 use super::spec::{MANAGED, Offered, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, WayBack};
+use super::template::{TaskTemplate, instruction_template};
 use super::upgrader::{BY_HAND, NodeUpgrader};
 
 /// The label of a worker pool. <https://cloud.ibm.com/docs/containers?topic=containers-kubernetes-service-cli>

@@ -3,14 +3,14 @@
 use super::general;
 use super::hazards::{ETCD_3_6, EmbeddedEtcd, Source, SourcedHint};
 use super::limits::{PlatformLimits, kubelet_limit};
-use super::row::Tested::Shell;
-use super::row::{
-    AFTER_BACKUP, MinorNote, Precautions, SpecialProcedure, TaskScope, TaskTemplate, command_template,
-    instruction_template,
-};
 use super::spec::{
     KubeProxyUpdate, NO_HABITS, Offered, OperatorInput, PlatformMarker, PlatformSpec, ReleaseNotes,
     SELF_MANAGED, UpgradeBehaviour, WayBack,
+};
+use super::template::Tested::Shell;
+use super::template::{
+    AFTER_BACKUP, MinorNote, Precautions, SpecialProcedure, TaskScope, TaskTemplate, command_template,
+    instruction_template,
 };
 use super::upgrader::{AUTOMATIC, KeptByUpgrade, LINUX, NodeCondition, NodeUpgrader};
 

@@ -1,8 +1,8 @@
 //! Scaleway Kubernetes Kapsule.
 
-use super::row::Tested::Shell;
-use super::row::{TaskTemplate, command_template, instruction_template};
 use super::spec::{MANAGED, Offered, OperatorInput, PlatformMarker, PlatformSpec, PoolLabel, WayBack};
+use super::template::Tested::Shell;
+use super::template::{TaskTemplate, command_template, instruction_template};
 use super::upgrader::{BY_HAND, NodeCondition, NodeUpgrader, UpgradeGroup};
 
 const POOL: &str = "k8s.scaleway.com/pool-name";

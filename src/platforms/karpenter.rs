@@ -1,7 +1,7 @@
 //! Karpenter, which makes nodes on several platforms.
 
-use super::row::{ChecklistTopic, TaskTemplate, instruction_template};
 use super::spec::PoolLabel;
+use super::template::{ChecklistTopic, TaskTemplate, instruction_template};
 use super::upgrader::{
     BY_HAND, FollowsControlPlane, MachineOwner, NodeCondition, NodeRollback, NodeUpgrader,
 };

@@ -2,13 +2,13 @@
 
 use super::hazards::Source;
 use super::karpenter;
-use super::row::Tested::Shell;
-use super::row::{
-    ChecklistTopic, NO_PRECAUTIONS, Precautions, TaskTemplate, command_template, instruction_template,
-};
 use super::spec::{
     FinalTasks, KubeProxyUpdate, OperatorInput, PlatformCloudManager, PlatformMarker, PlatformSpec,
     PoolLabel, ReleaseNotes, SELF_MANAGED, VariantMarker, undocumented_rollback,
+};
+use super::template::Tested::Shell;
+use super::template::{
+    ChecklistTopic, NO_PRECAUTIONS, Precautions, TaskTemplate, command_template, instruction_template,
 };
 use super::upgrader::{BY_HAND, FollowsControlPlane, NodeCondition, NodeUpgrader, UpgradeGroup};
 use crate::inventory::Node;

@@ -1,15 +1,15 @@
-//! Clusters that kubeadm installed. `advice::kubeadm` orders the hosts and chooses between these rows.
+//! Clusters that kubeadm installed. `advice::kubeadm` orders the hosts and chooses between these templates.
 
 use super::hazards::{Source, SourcedHint};
 use super::limits::{PlatformLimits, kubelet_limit};
-use super::row::Tested::{Rehearsal, Shell};
-use super::row::{
-    MinorNote, NO_PRECAUTIONS, Precautions, SpecialProcedure, TaskPurpose, TaskScope, TaskTemplate,
-    command_template, instruction_template,
-};
 use super::spec::{
     KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, PlatformMarker, PlatformSpec, SELF_MANAGED,
     UpgradeBehaviour, VariantMarker, WayBack, behaviour_that_updates_kube_proxy,
+};
+use super::template::Tested::{Rehearsal, Shell};
+use super::template::{
+    MinorNote, NO_PRECAUTIONS, Precautions, SpecialProcedure, TaskPurpose, TaskScope, TaskTemplate,
+    command_template, instruction_template,
 };
 use super::upgrader::{BY_HAND, LINUX, NodeCondition, NodeRollback, NodeUpgrader};
 use super::{general, kubespray};

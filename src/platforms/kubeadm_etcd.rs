@@ -1,12 +1,12 @@
-//! What `kubeadm upgrade` does to etcd. `advice::etcd` chooses between these rows.
+//! What `kubeadm upgrade` does to etcd. `advice::etcd` chooses between these templates.
 //!
 //! The source is `phases/upgrade/staticpods.go` of kubeadm: the image tag replaces kubeadm's own version, a newer member is
 //! left alone, and only the upgrade of a member renews its certificates.
 
 use super::hazards::{ETCD_3_6, ETCD_3_7, EtcdUpgrade};
 use super::kubeadm::RECONFIGURING;
-use super::row::Tested::Rehearsal;
-use super::row::{MinorNote, TaskPurpose, TaskTemplate, command_template};
+use super::template::Tested::Rehearsal;
+use super::template::{MinorNote, TaskPurpose, TaskTemplate, command_template};
 use crate::inventory::version::Minor;
 
 /// An upgrade of etcd to its next minor, as `kubeadm upgrade` carries it out.

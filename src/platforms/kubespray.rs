@@ -4,12 +4,12 @@
 use super::general;
 use super::hazards::{ETCD_3_6, EtcdUpgrade, Source, SourcedHint};
 use super::kubeadm;
-use super::row::Tested::Shell;
-use super::row::{
+use super::spec::{Lockstep, OperatorInput, PlatformSpec, UpgradeBehaviour, undocumented_rollback};
+use super::template::Tested::Shell;
+use super::template::{
     AFTER_BACKUP, ChecklistTopic, NO_PRECAUTIONS, Precautions, SpecialProcedure, TaskScope, TaskTemplate,
     command_template,
 };
-use super::spec::{Lockstep, OperatorInput, PlatformSpec, UpgradeBehaviour, undocumented_rollback};
 use super::upgrader::{BY_HAND, KeptByUpgrade, LINUX, NodeCondition, NodeUpgrader};
 
 /// The argument that shows Kubespray on a kube-apiserver of kubeadm. Clusters that were built without kubeadm use that

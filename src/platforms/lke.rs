@@ -1,9 +1,9 @@
 //! Linode Kubernetes Engine.
 
-use super::row::{TaskTemplate, instruction_template};
 use super::spec::{
     MANAGED, Offered, PlatformMarker, PlatformSpec, PoolLabel, WayBack, behaviour_that_updates_kube_proxy,
 };
+use super::template::{TaskTemplate, instruction_template};
 use super::upgrader::{BY_HAND, NodeCondition, NodeUpgrader, UpgradeGroup};
 
 /// The label of a node pool. <https://github.com/linode/linode-cloud-controller-manager>

@@ -1,10 +1,10 @@
 //! Clusters on a laptop. They run kubeadm or k3s inside, and have its verdict, plan and risks. Only the advice and the way
 //! back are their own, which is why they are not in [`ALL`](super::ALL).
 
-use super::row::{TaskScope, TaskTemplate, instruction_template};
 use super::spec::{
     KubeProxyUpdate, NO_HABITS, Offered, OperatorInput, PlatformSpec, SELF_MANAGED, UpgradeBehaviour, WayBack,
 };
+use super::template::{TaskScope, TaskTemplate, instruction_template};
 use super::upgrader::{AUTOMATIC, KeptByUpgrade, NodeUpgrader};
 use super::{general, k3s, kubeadm};
 use crate::inventory::Node;

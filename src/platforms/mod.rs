@@ -1,7 +1,7 @@
 //! What is known of each platform, in one file for each: how it is recognised, its pool labels and skew limits, who
 //! manages its nodes, what its control plane step moves by itself, its commands with their sources, and its way back.
 //!
-//! The files hold constants, in the forms of `spec`, `upgrader`, `row`, `limits` and `hazards`; `general` has what holds on
+//! The files hold constants, in the forms of `spec`, `upgrader`, `template`, `limits` and `hazards`; `general` has what holds on
 //! any platform. Every stage reads from here. A [`SpecialProcedure`] names the code in `advice` that a platform needs
 //! besides, such as kubeadm's order of hosts.
 
@@ -11,8 +11,8 @@ mod hazards;
 mod kept;
 mod limits;
 mod room;
-mod row;
 mod spec;
+mod template;
 mod upgrader;
 
 pub(crate) mod general;
@@ -58,14 +58,14 @@ pub(crate) use kept::{
 pub use limits::PlatformLimits;
 pub(crate) use limits::{PlatformSkewLimit as LimitRow, ServerMinors};
 pub(crate) use room::{DrainDestinations, UserPodPlacement};
-pub use row::Tested;
-pub(crate) use row::{
-    ChecklistItem, ChecklistTopic, MinorNote, Precautions, SpecialProcedure, TaskPurpose, TaskScope,
-    TaskTemplate,
-};
 pub(crate) use spec::{
     KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, OperatorInput, PlatformCloudManager, PlatformMarker,
     PlatformSpec, PoolLabel, UpgradeBehaviour, VariantMarker, WayBack,
+};
+pub use template::Tested;
+pub(crate) use template::{
+    ChecklistItem, ChecklistTopic, MinorNote, Precautions, SpecialProcedure, TaskPurpose, TaskScope,
+    TaskTemplate,
 };
 pub(crate) use upgrader::{
     FollowsControlPlane, KeptByUpgrade, MachineOwner, NodeRollback, NodeUpgrader, UpgradeGroup,

@@ -2,8 +2,8 @@
 
 use super::hazards::Source;
 use super::limits::{PlatformLimits, UPSTREAM_ALIKE};
-use super::row::{TaskTemplate, instruction_template};
 use super::spec::{MANAGED, Offered, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, WayBack};
+use super::template::{TaskTemplate, instruction_template};
 use super::upgrader::{BY_HAND, NodeCondition, NodeUpgrader, UpgradeGroup};
 use crate::inventory::Node;
 

@@ -1,8 +1,8 @@
 //! OpenShift and OKD, whose operators upgrade the control plane and the nodes.
 
 use super::limits::{PlatformLimits, kubelet_limit};
-use super::row::{ChecklistTopic, TaskScope, TaskTemplate, instruction_template};
 use super::spec::{Offered, PlatformMarker, PlatformSpec, SELF_MANAGED, WayBack};
+use super::template::{ChecklistTopic, TaskScope, TaskTemplate, instruction_template};
 use super::upgrader::{
     AUTOMATIC, BY_HAND, FollowsControlPlane, KeptByUpgrade, LINUX, NodeCondition, NodeUpgrader,
 };

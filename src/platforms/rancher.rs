@@ -1,8 +1,8 @@
 //! Clusters of k3s or RKE2 that Rancher has provisioned, and Harvester, which is built on it.
 
 use super::general;
-use super::row::{TaskTemplate, instruction_template};
 use super::spec::{PlatformSpec, PoolLabel, ReleaseNotes, SELF_MANAGED};
+use super::template::{TaskTemplate, instruction_template};
 use super::upgrader::{AUTOMATIC, KeptByUpgrade, NodeUpgrader};
 
 /// The label of the machines that Rancher has provisioned.

@@ -2,12 +2,12 @@
 
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source, SourcedHint};
 use super::limits::{PlatformLimits, UPSTREAM_ALIKE};
-use super::row::Tested::{Rehearsal, Shell};
-use super::row::{AFTER_BACKUP, MinorNote, TaskScope, TaskTemplate, command_template};
 use super::spec::{
     LostWhenLagging, NO_HABITS, Offered, PlatformMarker, PlatformSpec, ReleaseNotes, SELF_MANAGED,
     UpgradeBehaviour, VariantMarker, WayBack,
 };
+use super::template::Tested::{Rehearsal, Shell};
+use super::template::{AFTER_BACKUP, MinorNote, TaskScope, TaskTemplate, command_template};
 use super::upgrader::{BY_HAND, KeptByUpgrade, LINUX, NodeCondition, NodeUpgrader};
 use super::{general, rancher};
 

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::hazards::{EmbeddedEtcd, ImageEndOfSupport, Source, SourcedHint};
-use super::row::{ChecklistItem, MinorNote, SpecialProcedure, TaskTemplate};
+use super::template::{ChecklistItem, MinorNote, SpecialProcedure, TaskTemplate};
 use super::upgrader::NodeUpgrader;
 use super::{general, karpenter};
 
@@ -414,7 +414,7 @@ pub struct WayBack {
     /// The name of the platform in sentences about a rollback.
     pub name: &'static str,
     pub offered: Offered,
-    /// The conditions of a rollback, in a sentence without a full stop.
+    /// The conditions of a rollback, in a sentence without a full stop. Semicolons separate them.
     pub terms: &'static str,
     pub source: &'static str,
     /// When the source was read or written.

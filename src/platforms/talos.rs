@@ -1,14 +1,14 @@
-//! Talos Linux. `advice::talos` chooses between the rows for its kubelets.
+//! Talos Linux. `advice::talos` chooses between the templates for its kubelets.
 
 use super::general;
 use super::hazards::{Source, SourcedHint, SystemSupport};
-use super::row::Tested::Shell;
-use super::row::{
-    AFTER_BACKUP, ChecklistTopic, Precautions, SpecialProcedure, TaskScope, TaskTemplate, command_template,
-};
 use super::spec::{
     KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, OperatorInput, PlatformMarker, PlatformSpec,
     SELF_MANAGED, UpgradeBehaviour, WayBack, behaviour_that_updates_kube_proxy,
+};
+use super::template::Tested::Shell;
+use super::template::{
+    AFTER_BACKUP, ChecklistTopic, Precautions, SpecialProcedure, TaskScope, TaskTemplate, command_template,
 };
 use super::upgrader::{BY_HAND, KeptByUpgrade, LINUX, NodeUpgrader};
 

@@ -3,7 +3,7 @@
 use std::hash::{Hash, Hasher};
 
 use super::general;
-use super::row::{ChecklistItem, SpecialProcedure, TaskScope, TaskTemplate};
+use super::template::{ChecklistItem, SpecialProcedure, TaskScope, TaskTemplate};
 use crate::inventory::Node;
 use crate::inventory::release::vendor_suffix;
 

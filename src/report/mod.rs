@@ -3,6 +3,7 @@
 
 mod as_read;
 mod assemble;
+mod caveats;
 mod controllers;
 #[doc(hidden)]
 pub mod fleet;
@@ -11,7 +12,6 @@ pub(crate) mod good_until;
 mod judgement;
 mod model;
 mod narrow;
-mod objections;
 mod rows;
 mod step_first;
 mod waivers;
@@ -29,6 +29,7 @@ pub use crate::policy::waivers::{Accepted, WaiverState};
 pub use as_read::AsRead;
 #[doc(hidden)]
 pub use assemble::{ReportParts, assemble};
+pub(crate) use caveats::Caveat;
 pub(crate) use gate_causes::{GateFailureCause, PreflightAnswer, VerifyAnswer};
 #[doc(hidden)]
 pub use judgement::ExpectedProgress;
@@ -38,4 +39,3 @@ pub use model::{
     ControlPlane, FindingRow, InstanceRow, Mode, NodeRow, OutToday, PolicyInForce, PoolRow, ProxyRow,
     ReadVersion, Report, Source, StrayProxy, Summary,
 };
-pub(crate) use objections::Caveat;

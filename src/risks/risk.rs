@@ -275,6 +275,8 @@ pub struct Risk {
     pub(super) citations: Vec<String>,
     pub(super) is_accepted: bool,
     pub(super) fails_gate: bool,
+    /// Its place among the risks of the report, by which a sentence records that it names this one.
+    pub(crate) place: usize,
     /// Whether `--preflight` stops for this risk now, unless a waiver accepts it.
     pub(crate) stops_preflight: bool,
 }
@@ -633,6 +635,7 @@ impl RiskCollector {
             citations: places.sources.into_iter().map(str::to_owned).collect(),
             is_accepted: false,
             fails_gate: false,
+            place: 0,
             stops_preflight: false,
         })
     }

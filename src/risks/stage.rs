@@ -42,10 +42,11 @@ pub(crate) fn find_risks(checks: &[&RiskCheck], context: &RiskContext<'_>) -> Ve
         (check.find)(context, &mut found);
         risks.extend(found.into_risks(check.key));
     }
-    for risk in &mut risks {
+    risks.sort_by_key(|risk| risk.steps.first().copied());
+    for (place, risk) in risks.iter_mut().enumerate() {
+        risk.place = place;
         risk.stops_preflight = context.stops_next_upgrade(risk);
     }
-    risks.sort_by_key(|risk| risk.steps.first().copied());
     risks
 }
 

@@ -82,14 +82,13 @@ impl<'a> StepTasks<'a> {
     /// on assumed versions or on a table of nodes and may be wrong. `None` if there is no such reason, or no command.
     pub(super) fn reason_not_to_run_now(&self) -> Option<&'static str> {
         let blocks = self.command_blocks_with_their_task();
-        let drains = || blocks.iter().any(|(_, block)| block.contains("kubectl drain "));
         if blocks.is_empty() {
             None
         } else if !self.report.assumed.is_empty() {
             Some("this step is of a what-if")
         } else if self.step.number > 1 {
             Some("step 1 of pane 3 comes first")
-        } else if self.report.advice().has_cordoned_host && drains() {
+        } else if self.report.advice().has_cordoned_host && self.tasks.iter().any(|task| task.drains) {
             // The evicted pods may need that host, and its uncordon may be in the checklist, which no pane has.
             Some("a host is cordoned; follow a new -o runbook")
         } else if self.report.has_table_rows {

@@ -1,6 +1,6 @@
 //! The verdict of a cluster in words, and the summary of all clusters.
 
-use crate::render::sentences::{self, UpgradeBlockers};
+use crate::render::sentences::{self, NamedInHeadline, UpgradeBlockers};
 use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::{GateFailureCause, Judgement, PreflightAnswer, UpgradeOutcome, Verdict, VerifyAnswer};
 use crate::risks::{Evidence, NotReady, Risk};
@@ -39,13 +39,21 @@ pub(super) fn preflight_answer(row: &FleetRow) -> Option<PreflightAnswer> {
     row.report.preflight_answer().filter(|_| row.unjudged.is_none())
 }
 
-/// The line below a cluster's row that names its first risks, without those that `explanation` names above it.
-pub(super) fn risks_below_cluster_row(row: &FleetRow, explanation: Option<&str>) -> Option<String> {
-    let is_named = |own: &&Risk| {
-        explanation.is_some_and(|it| {
-            it.contains(&sentences::risk::title_fragment_for_searching(own))
-                || own.evidence == Evidence::NotReady(NotReady::AfterUpgrade) && it.contains("NotReady")
-        })
+/// What the explanation of a cluster names, if `is_shown`.
+fn named_in_explanation(row: &FleetRow, is_shown: bool) -> NamedInHeadline {
+    if is_shown && row.unjudged.is_none() {
+        sentences::named_in_headline(&row.report)
+    } else {
+        NamedInHeadline::default()
+    }
+}
+
+/// The line below a cluster's row that names its first risks, without those that an explanation above it names.
+pub(super) fn risks_below_cluster_row(row: &FleetRow, has_explanation: bool) -> Option<String> {
+    let above = named_in_explanation(row, has_explanation);
+    let is_named = |own: &Risk| {
+        above.has_risk(own)
+            || above.has_not_ready_nodes && own.evidence == Evidence::NotReady(NotReady::AfterUpgrade)
     };
     let risks: Vec<&Risk> = row.report.risks().iter().filter(|own| !is_named(own)).collect();
     let more =
@@ -77,7 +85,7 @@ pub(super) fn notes_below_row_in_document(row: &FleetRow) -> impl Iterator<Item 
     let is_hidden = preflight_answer(row) == Some(PreflightAnswer::Stop)
         || verdict_for_sign_and_color(row) == Verdict::Ready && has_problem_besides_verdict(&row.report);
     let explanation = explanation_below_cluster_row(row).filter(|_| is_hidden);
-    let risks = risks_below_cluster_row(row, explanation.as_deref());
+    let risks = risks_below_cluster_row(row, explanation.is_some());
     explanation.into_iter().chain(risks)
 }
 
@@ -269,14 +277,14 @@ pub(crate) fn fleet_summary_line(fleet: &Fleet) -> String {
 /// One line for programs with a cluster's name, its verdict and its waivers. If the cluster could not be checked, the line
 /// says why.
 pub(super) fn machine_readable_cluster_line(row: &FleetRow) -> String {
-    name_verdict_and_waivers_line(row, sentences::verdict_line)
+    name_verdict_and_waivers_line(row, sentences::verdict_line_fields)
 }
 
-fn name_verdict_and_waivers_line(row: &FleetRow, verdict_text_of: fn(&Judgement) -> String) -> String {
+fn name_verdict_and_waivers_line(row: &FleetRow, fields_of: impl Fn(&Judgement) -> Vec<String>) -> String {
     let report = &row.report;
     let text = match &row.unjudged {
         Some(why) => format!("NOT JUDGED · {why}"),
-        None => verdict_text_of(report),
+        None => fields_of(report).join(" · "),
     };
     let accepted = sentences::lines_of_waivers_in_force(report).into_iter();
     let parts: Vec<String> = std::iter::once(text).chain(accepted).collect();
@@ -286,25 +294,26 @@ fn name_verdict_and_waivers_line(row: &FleetRow, verdict_text_of: fn(&Judgement)
 /// One line for people with a cluster's name, its verdict and its waivers. If the verdict needs an explanation, the first
 /// line of the cluster's own report replaces it. The name appears only once.
 pub(crate) fn human_readable_cluster_line(row: &FleetRow) -> String {
-    let line = if needs_explanation_below_row(row) {
-        name_verdict_and_waivers_line(row, sentences::unshortened_headline)
-    } else {
-        machine_readable_cluster_line(row)
-    };
-    let parts: Vec<&str> = line.split(" · ").filter(|part| *part != row.names[0]).collect();
-    parts.join(" · ")
+    name_verdict_and_waivers_line(row, |report| {
+        if needs_explanation_below_row(row) {
+            return vec![sentences::unshortened_headline(report)];
+        }
+        let mut fields = sentences::verdict_line_fields(report);
+        fields.retain(|field| *field != row.names[0]);
+        fields
+    })
 }
 
 /// The lines "NAME: Gate fails: …", which say why a cluster fails a pipeline. Causes that its verdict implies are left
 /// out.
 pub(super) fn gate_failure_lines(row: &FleetRow) -> Vec<String> {
-    let first_line = explanation_below_cluster_row(row).unwrap_or_default();
+    let named = named_in_explanation(row, needs_explanation_below_row(row));
     let judged = row.unjudged.is_none().then_some(&row.report);
     prefix_with_cluster_name(
         row,
         judged
             .into_iter()
-            .flat_map(|report| sentences::gate_failure_lines_below_headline(report, &first_line)),
+            .flat_map(|report| sentences::gate_failure_lines_below_headline(report, &named)),
     )
 }
 

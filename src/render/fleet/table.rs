@@ -58,7 +58,7 @@ pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn 
         };
         writeln!(out, "{}", aligned_row(&columns, theme, Some(paint), cell))?;
         let explanation = row::explanation_below_cluster_row(row);
-        let risks = row::risks_below_cluster_row(row, explanation.as_deref());
+        let risks = row::risks_below_cluster_row(row, explanation.is_some());
         for cause in explanation.into_iter().chain(risks) {
             writeln!(
                 out,

@@ -125,7 +125,7 @@ fn section_html(section: &Section<'_>, page_has_checklist: bool) -> Html {
                 @for part in &section.summary {
                     @match part.verdict {
                         Some(verdict) => span class={ "tag " (css_class(Paint::of_verdict(verdict))) } {
-                            (part.text) " " (verdict_symbol(verdict)) " " (visible(&part.reason))
+                            (part.text) " " (verdict_symbol(verdict)) " " (visible(&part.reason()))
                         },
                         None => span { (visible(&part.text)) },
                     }

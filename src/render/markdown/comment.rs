@@ -5,7 +5,9 @@ use std::io::{self, Write};
 use super::text::{NAMES, code_span, escape_prose, link_if_url, names_in_code_spans};
 use crate::render::columns::{self, CellValue, Column};
 use crate::render::node_rows::{self, ShownNodes};
-use crate::render::sections::{self, DetailLevel, LabelledDetail, PlanStep, Section, SectionItem};
+use crate::render::sections::{
+    self, DetailLevel, LabelledDetail, PlanStep, Section, SectionItem, SummaryPart,
+};
 use crate::render::{Style, sentences, verdict_symbol};
 use crate::report::{CellState, Judgement};
 
@@ -137,7 +139,7 @@ impl MarkdownComment {
                     "<br>{} {} {}",
                     escape_prose(&part.text),
                     verdict_symbol(verdict),
-                    escape_and_shorten_pool_list(&part.reason, &mut room)
+                    escape_and_shorten_reason(part, &mut room)
                 );
                 line.trim_end().to_owned()
             }
@@ -214,19 +216,22 @@ impl MarkdownComment {
     }
 }
 
-/// Escapes a sentence that lists pools, and subtracts the bytes that it uses from `bytes_left`. Pools that do not fit are
-/// counted.
-fn escape_and_shorten_pool_list(text: &str, bytes_left: &mut usize) -> String {
-    let mut items = text.split(", ").map(escape_prose);
-    let first = items.next();
+/// Escapes what blocks a minor version, and subtracts the bytes that it uses from `bytes_left`. Blockers that do not fit
+/// are counted.
+fn escape_and_shorten_reason(part: &SummaryPart, bytes_left: &mut usize) -> String {
+    let Some((first, others)) = part.blockers.split_first() else {
+        return escape_prose(&part.status);
+    };
+    let first = escape_prose(&format!("{}{first}", part.status));
+    let items = others.iter().map(|name| escape_prose(name));
     let fitting = items.take_while(|item| {
         bytes_left
             .checked_sub(item.len() + 2)
             .map(|left| *bytes_left = left)
             .is_some()
     });
-    let shown: Vec<String> = first.into_iter().chain(fitting).collect();
-    sentences::list(shown.iter().map(String::as_str), text.split(", ").count())
+    let shown: Vec<String> = std::iter::once(first).chain(fitting).collect();
+    sentences::list(shown.iter().map(String::as_str), part.blockers.len())
 }
 
 fn table_head(headings: impl ExactSizeIterator<Item = String>) -> String {

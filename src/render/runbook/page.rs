@@ -10,7 +10,7 @@ use crate::advice::{ClusterAccess, Part, StepAdvice, Task, Variable};
 use crate::inventory::gap::{Capability, Gap};
 use crate::plan::rest::TargetProgress;
 use crate::plan::steps::{Direction, Plan, Step, StepKind};
-use crate::platforms::WayBack;
+use crate::platforms::{Offered, WayBack};
 use crate::render::markdown::text::code_span;
 use crate::render::sentences::{self, PoolsOfNodes, count_with_noun};
 use crate::report::{Evidence, Judgement, Source, TargetKind, UpgradeOutcome};
@@ -209,20 +209,19 @@ fn summary_line(judgement: &Judgement) -> String {
 fn rollback_support_with_source_link(offer: &WayBack) -> String {
     format!(
         "{} ({}).",
-        escape_sentence_for_markdown(&rollback_support_sentence(offer)),
+        escape_sentence_for_markdown(&as_sentence_about(offer, offer.to_string())),
         markdown_link("source", offer.source)
     )
 }
 
 /// Writes the platform's conditions for a rollback as a list, with a line for each.
 fn write_rollback_conditions(offer: &WayBack, out: &mut dyn Write) -> io::Result<()> {
-    let sentence = rollback_support_sentence(offer);
-    let title = sentence.split(": ").next().unwrap_or_default();
+    let title = as_sentence_about(offer, sentences::platform_rollback_support_title(offer));
     let source = markdown_link("source", offer.source);
     write_paragraph(
         &format!(
             "{} ({source}, {}):\n",
-            escape_sentence_for_markdown(title),
+            escape_sentence_for_markdown(&title),
             offer.date
         ),
         out,
@@ -231,13 +230,12 @@ fn write_rollback_conditions(offer: &WayBack, out: &mut dyn Write) -> io::Result
     terms.try_for_each(|term| lines::write_wrapped("- ", "  ", &escape_sentence_for_markdown(term), out))
 }
 
-/// The platform's offer of a rollback as a sentence. It begins in upper case, unless it begins with the platform's name.
-fn rollback_support_sentence(offer: &WayBack) -> String {
-    let sentence = offer.to_string();
-    if sentence.starts_with(offer.name) {
-        sentence
+/// Gives a text on this offer its capital. Unless the offer is unknown, the text begins with the platform's name, which stays.
+fn as_sentence_about(offer: &WayBack, text: String) -> String {
+    if offer.offered == Offered::Unknown {
+        capitalized(&text)
     } else {
-        capitalized(&sentence)
+        text
     }
 }
 

@@ -61,7 +61,15 @@ pub(super) struct Section<'a> {
 pub(super) struct SummaryPart {
     pub(super) text: String,
     pub(super) verdict: Option<Verdict>,
-    pub(super) reason: String,
+    /// The words after the verdict, up to the blockers: "blocked by ".
+    pub(super) status: String,
+    pub(super) blockers: Vec<String>,
+}
+
+impl SummaryPart {
+    pub(super) fn reason(&self) -> String {
+        format!("{}{}", self.status, self.blockers.join(", "))
+    }
 }
 
 /// One entry in the list of a section: a finding, a risk, or something that was not assessed.
@@ -119,7 +127,8 @@ impl From<String> for SummaryPart {
         Self {
             text,
             verdict: None,
-            reason: String::new(),
+            status: String::new(),
+            blockers: Vec::new(),
         }
     }
 }

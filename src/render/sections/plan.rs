@@ -23,10 +23,12 @@ impl<'a> SectionBuilder<'a, '_> {
                 }),
                 Verdict::Ready | Verdict::Unknown => UpgradeBlockers::default(),
             };
+            let (status, names) = self.path_entry_status_and_names(hop, &blockers, &earlier);
             summary.push(SummaryPart {
                 text: format!("→ {}", hop.to),
                 verdict: Some(hop.verdict),
-                reason: self.path_entry_status_text(hop, &blockers, &earlier),
+                status,
+                blockers: names,
             });
             earlier = blockers;
         }
@@ -61,14 +63,14 @@ impl<'a> SectionBuilder<'a, '_> {
         })
     }
 
-    /// The words after a minor version in the upgrade path: "blocked by gpu, kafka". What already blocks the previous minor
+    /// The words after a minor version in the upgrade path, such as "blocked by ", and the names that follow them. What already blocks the previous minor
     /// version is not named again.
-    fn path_entry_status_text(
+    fn path_entry_status_and_names(
         &self,
         hop: &PathHop,
         blockers: &UpgradeBlockers<'_>,
         previous_blockers: &UpgradeBlockers<'_>,
-    ) -> String {
+    ) -> (String, Vec<String>) {
         let report = self.report;
         let at_most = if self.depth.is_briefest() {
             NAMES
@@ -84,7 +86,7 @@ impl<'a> SectionBuilder<'a, '_> {
             names.splice(..0, managers.iter().map(|it| (*it).to_owned()));
         }
         let is_first = previous_blockers.is_empty() && before.is_empty();
-        let names = (!blockers.is_empty() || !managers.is_empty()).then(|| names.join(", "));
+        let is_blocked = !blockers.is_empty() || !managers.is_empty();
         let is_under_way = hop.to > hop.from && Some(hop.to) <= report.control_plane.newest;
         // Most k0s controllers have no row in the matrix.
         let controllers = report.control_plane.instances.iter();
@@ -95,15 +97,16 @@ impl<'a> SectionBuilder<'a, '_> {
         } else {
             format!(" on {}", sentences::names(&older, NAMES))
         };
-        match (names, is_under_way, hop.verdict) {
-            (Some(names), true, _) => format!("under way{on}, already too new for {names}"),
-            (None, true, _) => format!("under way{on}"),
-            (Some(names), false, _) if is_first => format!("blocked by {names}"),
-            (Some(names), false, _) if names.is_empty() => "as before".to_owned(),
-            (Some(names), false, _) => format!("also by {names}"),
-            (None, false, Verdict::Ready) => String::new(),
-            (None, false, verdict) => verdict.name().to_owned(),
-        }
+        let status = match (is_blocked, is_under_way, hop.verdict) {
+            (true, true, _) => format!("under way{on}, already too new for "),
+            (false, true, _) => format!("under way{on}"),
+            (true, false, _) if is_first => "blocked by ".to_owned(),
+            (true, false, _) if names.is_empty() => "as before".to_owned(),
+            (true, false, _) => "also by ".to_owned(),
+            (false, false, Verdict::Ready) => String::new(),
+            (false, false, verdict) => verdict.name().to_owned(),
+        };
+        (status, names)
     }
 
     /// Whether the brief terminal output omits the plan, because it has only the control plane upgrades that the section

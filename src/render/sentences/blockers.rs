@@ -253,6 +253,21 @@ impl<'a> UpgradeBlockers<'a> {
         )
     }
 
+    /// Whether the [phrase](Self::phrase_and_is_plural) begins with the name of a component, which takes no capital.
+    pub(super) fn phrase_begins_with_component(&self) -> bool {
+        self.nodes.is_empty() && !self.static_pods.is_empty()
+    }
+
+    /// Whether the [phrase](Self::phrase_and_is_plural) ends by counting the pools that it does not name.
+    pub(super) fn phrase_ends_with_count(&self, pools: &PoolsOfNodes<'_>) -> bool {
+        let last = if self.static_pods.is_empty() {
+            &self.nodes
+        } else {
+            &self.static_pods
+        };
+        self.workloads.is_empty() && pools.phrase_ends_with_count(last)
+    }
+
     /// The blockers with a count in place of names: "52 nodes and kube-proxy".
     pub(super) fn phrase_with_counts(&self) -> String {
         let nodes = self.nodes.len() + self.static_pods.len();

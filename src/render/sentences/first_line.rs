@@ -3,10 +3,10 @@
 
 use super::cluster::cluster;
 use super::headline::{headline_for_target, headline_for_today};
-use super::line::Headline;
+use super::line::{Headline, NamedInHeadline};
 use super::numbers::count_with_noun;
 use super::pools::PoolsOfNodes;
-use super::{preflight, progress, risk, verdict};
+use super::{preflight, progress, verdict};
 use crate::render::escape::visible;
 use crate::report::Judgement;
 
@@ -26,6 +26,10 @@ pub(in crate::render) fn unshortened_headline(report: &Judgement) -> String {
     choose_first_line(report).unshortened_text()
 }
 
+pub(in crate::render) fn named_in_headline(report: &Judgement) -> NamedInHeadline {
+    choose_first_line(report).named()
+}
+
 fn choose_first_line(report: &Judgement) -> Headline {
     let pools = PoolsOfNodes::new(&report.nodes);
     let line = preflight::preflight_line(report, &pools)
@@ -34,11 +38,8 @@ fn choose_first_line(report: &Judgement) -> Headline {
         Some(target) => headline_for_target(report, target, &pools),
         None => headline_for_today(report, &pools),
     });
-    let risks = report.risks();
-    if risks
-        .iter()
-        .all(|it| line.mentions(&risk::title_fragment_for_searching(it)))
-    {
+    let (risks, named) = (report.risks(), line.named());
+    if risks.iter().all(|it| named.has_risk(it)) {
         line
     } else {
         line.with_ending(&format!(" · {}", count_with_noun(risks.len(), "risk")))
@@ -47,10 +48,14 @@ fn choose_first_line(report: &Judgement) -> Headline {
 
 /// The line that `-q` prints: the verdict, or the answer of `--preflight` or `--verify` if one of them is given.
 pub(crate) fn verdict_line(report: &Judgement) -> String {
+    verdict_line_fields(report).join(" · ")
+}
+
+pub(in crate::render) fn verdict_line_fields(report: &Judgement) -> Vec<String> {
     if report.preflight_answer().is_some() || report.verify_answer().is_some() {
-        format!("{} · {}", unshortened_headline(report), cluster(&report.source))
+        vec![unshortened_headline(report), cluster(&report.source)]
     } else {
-        verdict::verdict(report)
+        verdict::verdict_fields(report)
     }
 }
 

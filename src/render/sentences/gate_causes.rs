@@ -2,13 +2,14 @@
 
 use super::finding::title;
 use super::gap::gap_texts_for_report;
-use super::line::Headline;
+use super::line::{Headline, NamedInHeadline};
 use super::numbers::n_more_phrase;
 use super::pools::PoolsOfNodes;
 use super::rest::{clauses_for_components_not_at_target, unknown_patch_version_note};
 use super::risk;
 use super::waivers::expired_waiver_sentences;
 use crate::report::{GateFailureCause, Judgement, Severity, Verdict};
+use crate::risks::Evidence;
 
 /// How many reasons for a failed check are listed. There may be thousands, because each node whose kubelet and kube-proxy
 /// are too far apart has its own finding.
@@ -76,11 +77,11 @@ pub(in crate::render) fn append_gate_failure_reasons(report: &Judgement, verdict
     join_with_one_gate_fails_prefix([GateClause::Plain(verdict_line)].into_iter().chain(reasons), "; ")
 }
 
-/// The lines "Gate fails: …" to show below `headline`, the unshortened first line of a finished upgrade or of `--verify`.
-/// Reasons that the verdict implies are left out, and a risk that `headline` already describes is given only by its key.
+/// The lines "Gate fails: …" to show below a first line that names `named`.
+/// Reasons that the verdict implies are left out, and a risk that this line already describes is given only by its key.
 pub(in crate::render) fn gate_failure_lines_below_headline(
     report: &Judgement,
-    headline: &str,
+    named: &NamedInHeadline,
 ) -> Vec<String> {
     prefix_each_with_gate_fails(gate_failure_reasons(
         report,
@@ -88,8 +89,8 @@ pub(in crate::render) fn gate_failure_lines_below_headline(
         |cause| match cause {
             // The line has the NotReady nodes in its own words.
             GateFailureCause::Risk(own)
-                if headline.contains(&risk::title_fragment_for_searching(own))
-                    || own.key() == "node/not-ready" && headline.contains("NotReady") =>
+                if named.has_risk(own)
+                    || matches!(own.evidence, Evidence::NotReady(_)) && named.has_not_ready_nodes =>
             {
                 own.key().to_owned()
             }

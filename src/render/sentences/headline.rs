@@ -2,12 +2,12 @@
 //! words are those of the verdict line, which `verdict` writes for programs.
 
 use super::blockers::UpgradeBlockers;
+use super::caveats;
 use super::cluster::minor_range_text;
 use super::finding::title;
 use super::gap::missing_data_phrase_for_headline;
 use super::line::{Headline, HeadlineClause};
 use super::numbers::{count_with_noun, join_with_and, with_thousands_separators};
-use super::objections;
 use super::plan::platform_name_and_upgrade_verb;
 use super::pools::{PoolsOfNodes, join_first_few_names};
 use super::rest::{nodes_below_target_phrase, patch_upgrade_progress_text};
@@ -29,7 +29,7 @@ use crate::report::{
 pub(super) fn control_plane_down_clause(report: &Judgement) -> Option<HeadlineClause> {
     report
         .first_control_plane_down_risk()
-        .map(objections::control_plane_risk_clause)
+        .map(caveats::control_plane_risk_clause)
 }
 
 pub(super) fn headline_for_target(
@@ -214,13 +214,13 @@ fn sentence_on_next_minor_upgrade(report: &Judgement, pools: &PoolsOfNodes<'_>) 
             None => format!(" No node blocks {minor}."),
         };
     }
-    let (mut who, mut is_plural) =
-        UpgradeBlockers::for_future_minor_without_target(report, column).phrase_and_is_plural(pools);
+    let blockers = UpgradeBlockers::for_future_minor_without_target(report, column);
+    let (mut who, mut is_plural) = blockers.phrase_and_is_plural(pools);
     let mut managers = report.managers_blocking_upgrade_to(minor);
     if !managers.is_empty() {
         managers.extend(Some(who.as_str()).filter(|it| !it.is_empty()));
         (is_plural, who) = (managers.len() > 1, join_with_and(&managers));
-    } else if !who.starts_with("kube-proxy") {
+    } else if !blockers.phrase_begins_with_component() {
         who[..1].make_ascii_uppercase();
     }
     let blocks = if is_plural { "block" } else { "blocks" };
@@ -386,10 +386,10 @@ pub(super) fn clauses_explaining_blocked_verdict(
             .take_while(|step| step.reason == Reason::FinishHop)
             .last();
         let is_too_early = finishing.is_none() && blockers.any_awaits_control_plane_upgrade(report);
-        let in_order = |who: String| match finishing {
+        let in_order = |who: String, ends_with_count: bool| match finishing {
             Some(step) => format!("finish the upgrade to {}, then {verb} {who}", step.to),
             None if is_too_early => format!("on the way, {verb} {who}"),
-            None if who.ends_with(" more") => format!("first {verb} {who}"),
+            None if ends_with_count => format!("first {verb} {who}"),
             None => format!("{verb} {who} first"),
         };
         let stop = report.path.iter().find(|hop| hop.verdict != Verdict::Ready);
@@ -402,13 +402,14 @@ pub(super) fn clauses_explaining_blocked_verdict(
                     far,
                     format!("{verb} {} on the way", blockers.phrase_with_counts()),
                 ),
-                None => {
-                    HeadlineClause::with_short_form(in_order(who), in_order(blockers.phrase_with_counts()))
-                        .with_text_below_if_shortened(format!(
-                            "to {verb}: {}",
-                            blockers.list_with_pool_prefix(pools)
-                        ))
-                }
+                None => HeadlineClause::with_short_form(
+                    in_order(who, blockers.phrase_ends_with_count(pools)),
+                    in_order(blockers.phrase_with_counts(), false),
+                )
+                .with_text_below_if_shortened(format!(
+                    "to {verb}: {}",
+                    blockers.list_with_pool_prefix(pools)
+                )),
             },
         )
     };

@@ -1,5 +1,7 @@
 //! A first line that fits two lines of a terminal: what is too long for that is counted in it, and named below it.
 
+use crate::risks::{Evidence, NotReady, Risk};
+
 /// The width at which a report's first line wraps: 80 columns, less the verdict's symbol and the indentation of the
 /// full-screen view.
 const WIDTH: usize = 77;
@@ -12,6 +14,22 @@ pub(super) struct HeadlineClause {
     /// The text to show below the report's first line if that line has only the clause's short form. If it is `None`, the
     /// full clause is shown there.
     names: Option<String>,
+    named: NamedInHeadline,
+}
+
+/// What a first line, or a clause of it, names, so that the lines below it need not say that again.
+#[derive(Default)]
+pub(in crate::render) struct NamedInHeadline {
+    /// The [places](Risk::place) of the risks whose titles it has.
+    risks: Vec<usize>,
+    /// Whether it names nodes that are NotReady.
+    pub(in crate::render) has_not_ready_nodes: bool,
+}
+
+impl NamedInHeadline {
+    pub(in crate::render) fn has_risk(&self, risk: &Risk) -> bool {
+        self.risks.contains(&risk.place)
+    }
 }
 
 impl HeadlineClause {
@@ -21,6 +39,7 @@ impl HeadlineClause {
             whole: full_text,
             counted,
             names: None,
+            named: NamedInHeadline::default(),
         }
     }
 
@@ -31,11 +50,30 @@ impl HeadlineClause {
         }
     }
 
+    /// Records that the clause has the title of this risk.
+    pub(super) fn naming_risk(mut self, risk: &Risk) -> Self {
+        self.named.risks.push(risk.place);
+        self.named.has_not_ready_nodes |= match risk.evidence {
+            Evidence::NotReady(ref why) => !matches!(why, NotReady::All),
+            Evidence::ControlPlaneNodeNotReady => true,
+            _ => false,
+        };
+        self
+    }
+
+    pub(super) fn naming_not_ready_nodes(mut self) -> Self {
+        self.named.has_not_ready_nodes = true;
+        self
+    }
+
     /// Turns the clause into "statement: clause". If that is too long, only `statement` stays in the line, and the clause
     /// goes below it.
     pub(super) fn prefixed_with_statement(self, statement: &str) -> Self {
-        Self::with_short_form(format!("{statement}: {}", self.whole), statement.to_owned())
-            .with_text_below_if_shortened(self.whole)
+        Self {
+            named: self.named,
+            ..Self::with_short_form(format!("{statement}: {}", self.whole), statement.to_owned())
+                .with_text_below_if_shortened(self.whole)
+        }
     }
 }
 
@@ -45,6 +83,7 @@ impl From<String> for HeadlineClause {
             whole,
             counted: None,
             names: None,
+            named: NamedInHeadline::default(),
         }
     }
 }
@@ -85,8 +124,12 @@ impl Headline {
         self
     }
 
-    pub(super) fn mentions(&self, text: &str) -> bool {
-        self.clauses.iter().any(|it| it.whole.contains(text))
+    pub(super) fn named(&self) -> NamedInHeadline {
+        let named = || self.clauses.iter().map(|it| &it.named);
+        NamedInHeadline {
+            risks: named().flat_map(|it| &it.risks).copied().collect(),
+            has_not_ready_nodes: named().any(|it| it.has_not_ready_nodes),
+        }
     }
 
     /// The line with all clauses and names, for a place that has no lines below it.

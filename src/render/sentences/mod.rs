@@ -4,6 +4,7 @@
 //! The sentences contain text from the cluster unchanged. Each format escapes them.
 
 mod blockers;
+mod caveats;
 mod cluster;
 mod finding;
 mod first_line;
@@ -15,7 +16,6 @@ mod last_lines;
 mod limit;
 mod line;
 mod numbers;
-mod objections;
 mod plan;
 mod pools;
 pub(super) mod preflight;
@@ -62,6 +62,7 @@ pub(super) use blockers::UpgradeBlockers;
 pub(crate) use cluster::cluster_summary_line_parts;
 pub(super) use cluster::{cluster_read_at_text, cluster_summary_without_dump_age, dump_taken_at_text};
 pub(crate) use first_line::{headline_and_overflow_lines, summary_lines, verdict_line};
+pub(super) use first_line::{named_in_headline, verdict_line_fields};
 pub(super) use first_line::{summary_text_for_json, unshortened_headline};
 pub(super) use gap::{
     EXCLUDE_UPGRADED_HOSTS, advice_to_add_version_json, command_to_complete_dump,
@@ -84,6 +85,7 @@ pub(super) use last_lines::{
     what_is_not_checked,
 };
 pub(super) use limit::stricter_than_upstream_note;
+pub(super) use line::NamedInHeadline;
 pub(crate) use numbers::how_many_items_to_show;
 pub(super) use plan::{
     alternative_plan_cost_lines, note_on_nodes_left_below_target, platform_node_upgrades_phrase, why_no_plan,
@@ -93,6 +95,7 @@ pub(crate) use plan::{
 };
 pub(super) use progress::finished_upgrade_has_no_caveats;
 pub(super) use rest::{note_on_nodes_left_for_later_plan, note_on_nodes_not_included_in_upgrade};
+pub(super) use rollback::platform_rollback_support_title;
 pub(super) use step_lines::{
     control_plane_upgrade_warnings, group_steps_for_display, lines_of_steps, step_reasons,
 };

@@ -127,6 +127,12 @@ impl<'a> PoolsOfNodes<'a> {
         join_with_and(&pooled.into_iter().chain(loose).collect::<Vec<_>>())
     }
 
+    /// Whether [`Self::phrase_for_nodes`] ends by counting the pools that it does not name.
+    pub(super) fn phrase_ends_with_count(&self, nodes: &[impl AsRef<str>]) -> bool {
+        let GroupedNodes { pools, loose } = self.group_by_pool_unless_lone_node(nodes);
+        loose.is_empty() && how_many_items_to_show(pools.len(), NAMED) < pools.len()
+    }
+
     /// Like [`Self::phrase_for_nodes`], but without the word "pool" if it names few pools: "kafka (3 nodes)".
     pub(super) fn phrase_without_word_pool(&self, nodes: &[impl AsRef<str>]) -> String {
         match self.group_by_pool_unless_lone_node(nodes) {

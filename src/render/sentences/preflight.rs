@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::caveats::control_plane_risk_clause;
 use super::cluster::dump_age_phrase;
 use super::finding::title;
 use super::gap::brief_missing_data_reason;
@@ -12,7 +13,6 @@ use super::headline::{
 };
 use super::line::{Headline, HeadlineClause};
 use super::numbers::{count_with_noun, names};
-use super::objections::control_plane_risk_clause;
 use super::plan::where_lagging_nodes_are_left;
 use super::pools::PoolsOfNodes;
 use super::progress::target_already_runs_phrase;
@@ -80,12 +80,14 @@ fn clauses_for_passed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
     ];
     let remarks = remarks.into_iter().filter(|it| it.0).map(|it| it.1.to_owned());
     let down = report.first_control_plane_down_risk();
-    let down = down.map(|own| format!("a waiver accepts that {}", risk::title(own)));
+    let down = down.map(|own| {
+        HeadlineClause::from(format!("a waiver accepts that {}", risk::title(own))).naming_risk(own)
+    });
     let clauses = state
         .into_iter()
         .chain(remarks)
-        .chain(down)
-        .map(HeadlineClause::from);
+        .map(HeadlineClause::from)
+        .chain(down);
     clauses.chain(out_of_policy_today_clause(report, pools)).collect()
 }
 

@@ -1,5 +1,6 @@
 //! The first line once the control plane has met its goal, and that of `--verify`: whether it is done, or what is left.
 
+use super::caveats::{self, nodes_in_state_clause};
 use super::cluster::minor_range_text;
 use super::finding::title;
 use super::headline::{
@@ -8,7 +9,6 @@ use super::headline::{
 };
 use super::health::LEFT_AND_LEAVING;
 use super::line::{Headline, HeadlineClause};
-use super::objections::{self, nodes_in_state_clause};
 use super::pools::PoolsOfNodes;
 use super::rest::{
     clauses_for_components_not_at_target, n_of_all_nodes_phrase, nodes_below_target_phrase,
@@ -171,7 +171,7 @@ fn headline_for_finished_upgrade(report: &Judgement, pools: &PoolsOfNodes<'_>) -
         exclusions_and_assumptions_phrase(report, ""),
         control_plane_version_phrase(report),
     );
-    let buts = objections::clauses_for_problems_besides_verdict(report.caveats_to_answer(), report, pools);
+    let buts = caveats::clauses_for_problems_besides_verdict(report.caveats_to_answer(), report, pools);
     let line = match (&report.rest, note_on_nodes_not_included_in_upgrade(report)) {
         _ if !buts.is_empty() => {
             Headline::starting_with_verdict_then_but(&format!("DONE{conditions} by version"))
@@ -305,7 +305,7 @@ fn unread_version_clauses(report: &Judgement) -> Vec<String> {
 
 /// The clauses for components that do not run, and for NotReady nodes.
 fn unhealthy_component_and_node_clauses(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Vec<HeadlineClause> {
-    objections::clauses_for_problems_besides_verdict(report.caveats_about_health(), report, pools)
+    caveats::clauses_for_problems_besides_verdict(report.caveats_about_health(), report, pools)
 }
 
 fn cordoned_hosts_clause(report: &Judgement) -> Option<HeadlineClause> {

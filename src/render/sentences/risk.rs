@@ -286,13 +286,9 @@ pub(super) fn headline_clause(risk: &Risk) -> HeadlineClause {
         }
         text
     });
-    HeadlineClause::with_short_form(title, short).with_text_below_if_shortened(affected_nodes_phrase(risk))
-}
-
-/// The text to search for, to find out whether a line mentions this risk: its [`title`] without the first letter, which
-/// the line may have in either case.
-pub(in crate::render) fn title_fragment_for_searching(risk: &Risk) -> String {
-    title(risk).chars().skip(1).collect()
+    HeadlineClause::with_short_form(title, short)
+        .with_text_below_if_shortened(affected_nodes_phrase(risk))
+        .naming_risk(risk)
 }
 
 /// A hint to check again in a minute, if the risk may be gone by then. It is for a report that shows no remedies.

@@ -97,7 +97,7 @@ pub(super) fn rollback_too_far_finding_remedy(found: &TooFarBack) -> String {
     )
 }
 
-pub(super) fn platform_rollback_support_title(offer: &WayBack) -> String {
+pub(in crate::render) fn platform_rollback_support_title(offer: &WayBack) -> String {
     let name = offer.name;
     match offer.offered {
         Offered::Yes if !crate::platforms::supports_downgrade(name) => {

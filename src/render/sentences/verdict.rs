@@ -19,6 +19,10 @@ pub(crate) const SCOPE: &str =
 /// what is hypothetical, and last the problems that the verdict does not cover, such as a NotReady node. Without a target it
 /// is only about today.
 pub fn verdict(report: &Judgement) -> String {
+    verdict_fields(report).join(" · ")
+}
+
+pub(super) fn verdict_fields(report: &Judgement) -> Vec<String> {
     let now = || Some(today(report));
     let (head, today) = match (target(report), report.in_policy) {
         (Some(target), _) => {
@@ -49,9 +53,9 @@ pub fn verdict(report: &Judgement) -> String {
         ),
         labelled_list("excluded", report.excluded.iter().map(|it| it.selector.clone())),
         labelled_list("accepted", keys.into_iter().map(|(key, _)| key.clone())),
-        super::objections::caveats_for_verdict_line(report),
+        super::caveats::caveats_for_verdict_line(report),
     ];
-    parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
+    parts.into_iter().flatten().collect()
 }
 
 fn blocking_controllers_and_scheduler_text(report: &Report) -> Option<String> {

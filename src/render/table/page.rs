@@ -150,7 +150,8 @@ impl<'a> TerminalWriter<'a> {
                     let mark =
                         theme.colorize(theme.verdict_symbol_or_word(verdict), Paint::of_verdict(verdict));
                     // Without signs, the mark is the first word of the reason.
-                    let reason = theme.escape_for_terminal(&part.reason);
+                    let reason = part.reason();
+                    let reason = theme.escape_for_terminal(&reason);
                     let reason = reason
                         .strip_prefix(theme.verdict_symbol_or_word(verdict))
                         .unwrap_or(&reason);

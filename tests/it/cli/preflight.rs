@@ -1,4 +1,4 @@
-//! Tests of `--preflight`, and of the objection that every format shows beside a good verdict.
+//! Tests of `--preflight`, and of the caveat that every format shows beside a good verdict.
 
 use serde_json::{Value, json};
 
@@ -364,7 +364,7 @@ fn each_of_many_clusters_fails_as_it_would_alone() {
 }
 
 #[test]
-fn the_objection_is_in_every_format_and_changes_no_exit_code() {
+fn the_caveat_is_in_every_format_and_changes_no_exit_code() {
     for (format, _) in FORMATS {
         for (down, is_named) in [(2, true), (0, false)] {
             let ran = ask(&cluster(down, RUNS), &format!("-t 1.36 {format}"));

@@ -49,7 +49,7 @@ fn enter_opens_the_row_under_the_cursor_if_it_was_judged() {
 }
 
 #[test]
-fn a_ready_cluster_with_an_objection_comes_first_and_counts_as_a_problem() {
+fn a_ready_cluster_with_a_caveat_comes_first_and_counts_as_a_problem() {
     let ask = ReportRequest {
         target: "1.36".parse().ok(),
         ..ReportRequest::default()

@@ -1,4 +1,4 @@
-//! The words for objections: problems that a good verdict must not hide, such as a control plane that is down.
+//! The words for caveats: problems that a good verdict must not hide, such as a control plane that is down.
 
 use super::headline::{node_count_with_is_or_are, out_of_policy_today_clause};
 use super::line::{Headline, HeadlineClause};
@@ -13,13 +13,15 @@ pub(super) fn clauses_for_problems_besides_verdict<'a>(
     report: &Judgement,
     pools: &PoolsOfNodes<'_>,
 ) -> Vec<HeadlineClause> {
-    let clause = |objection| match objection {
+    let clause = |caveat| match caveat {
         Caveat::ControlPlaneDown(own) => Some(control_plane_risk_clause(own)),
-        Caveat::KubeProxyDown(own) => Some(HeadlineClause::with_short_form(
-            risk::title(own),
-            risk::title_without_nodes(own),
-        )),
-        Caveat::NotReady(nodes) => nodes_in_state_clause(nodes.into_iter(), "NotReady"),
+        Caveat::KubeProxyDown(own) => Some(
+            HeadlineClause::with_short_form(risk::title(own), risk::title_without_nodes(own))
+                .naming_risk(own),
+        ),
+        Caveat::NotReady(nodes) => {
+            nodes_in_state_clause(nodes.into_iter(), "NotReady").map(HeadlineClause::naming_not_ready_nodes)
+        }
         Caveat::OutOfPolicyToday => out_of_policy_today_clause(report, pools),
         Caveat::Cordoned(hosts) => nodes_in_state_clause(hosts.iter(), "cordoned"),
         Caveat::NoRollback(offer) => Some(platform_rollback_support_title(offer).into()),
@@ -33,16 +35,17 @@ pub(super) fn control_plane_risk_clause(found_risk: &crate::Risk) -> HeadlineCla
         risk::title(found_risk),
         "a part of the control plane does not run".to_owned(),
     )
+    .naming_risk(found_risk)
 }
 
 /// The end of the verdict line, with the problems that a good verdict must not hide: "but: control plane node cp-1 is
 /// NotReady". Being out of policy today is left out, because the line says that elsewhere.
 pub(super) fn caveats_for_verdict_line(report: &Judgement) -> Option<String> {
-    let mut objections = report.caveats_to_answer();
-    objections.retain(|it| !matches!(it, Caveat::OutOfPolicyToday));
-    (!objections.is_empty()).then(|| {
+    let mut caveats = report.caveats_to_answer();
+    caveats.retain(|it| !matches!(it, Caveat::OutOfPolicyToday));
+    (!caveats.is_empty()).then(|| {
         let clauses =
-            clauses_for_problems_besides_verdict(objections, report, &PoolsOfNodes::new(&report.nodes));
+            clauses_for_problems_besides_verdict(caveats, report, &PoolsOfNodes::new(&report.nodes));
         Headline::new("but: ".to_owned())
             .with_clauses(clauses)
             .unshortened_text()

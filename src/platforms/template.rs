@@ -24,10 +24,10 @@
 //! | `{platform}`, `{restarts}` | the platform's title; "drains and restarts", or "restarts" where it drains no node |
 //! | `{install-kubeadm}`, `{install-kubelet}` | the package command; without a known package manager the line is left out |
 //! | `{region}`, `{talos-from}` | a flag after a blank, or nothing |
-//! | `{preflight}` | the preflight check, if this is the first change of a step that has one, and else the line is left out; a row without this word gets a checkbox above it |
+//! | `{preflight}` | the preflight check, if this is the first change of a step that has one, and else the line is left out; a template without this word gets a checkbox above it |
 //! | `{lockstep}`, `{policy-of-kubeadm}` | that flag, and the typed ones that must be left out for it |
 //! | `{others-run}` | the check of the other control-plane hosts, with which every block for one of several begins anyway |
-//! | `{wait}` | `kubectl skew wait` for the node, or else for all that the row moves |
+//! | `{wait}` | `kubectl skew wait` for the node, or else for all that the template moves |
 //!
 //! A task may have words of its own, such as `{from}` and `{group}`, and a platform adds those in its `asks`. The test in
 //! `advice::words` lists the former, and fails for a word that is unknown.
@@ -35,8 +35,8 @@
 //! Where the operator installs a version by hand on `{node}`, its wait is `{wait} --fail-on-newer`. Otherwise the block
 //! would uncordon a node that got too new a version, and go on to the next.
 //!
-//! A row has commands only if they were compared with its source. Nothing in a row deletes, resets or edits a file on a
-//! host: where the vendor's procedure does, the row is an instruction.
+//! A template has commands only if they were compared with its source. Nothing in it deletes, resets or edits a file on a
+//! host: where the vendor's procedure does, the template is an instruction.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct TaskTemplate {

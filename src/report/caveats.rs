@@ -34,16 +34,15 @@ impl Judgement {
         if self.is_version_change_complete() {
             let hosts = &self.cordoned_hosts;
             let cordoned = (!hosts.is_empty()).then_some(Caveat::Cordoned(hosts));
-            let objections_about_health = self.caveats_about_health().into_iter();
-            return objections_about_health.chain(out_today).chain(cordoned).collect();
+            let caveats_about_health = self.caveats_about_health().into_iter();
+            return caveats_about_health.chain(out_today).chain(cordoned).collect();
         }
-        let mut objections =
-            Vec::from_iter(self.first_control_plane_down_risk().map(Caveat::ControlPlaneDown));
+        let mut caveats = Vec::from_iter(self.first_control_plane_down_risk().map(Caveat::ControlPlaneDown));
         if self.target.is_some() && self.verdict == Verdict::Ready && self.verify_answer().is_none() {
-            objections.extend(out_today);
-            objections.extend(self.platform_statement_of_no_rollback().map(Caveat::NoRollback));
+            caveats.extend(out_today);
+            caveats.extend(self.platform_statement_of_no_rollback().map(Caveat::NoRollback));
         }
-        objections
+        caveats
     }
 
     /// The first risk that a part of the control plane does not run.
@@ -60,12 +59,12 @@ impl Judgement {
         let judged = self.nodes.iter().filter(|row| row.is_judged());
         let down = judged.filter(|row| row.ready == Some(false) && !named.contains(&row.name));
         let down: Vec<&String> = down.map(|row| &row.name).collect();
-        let objections = [
+        let caveats = [
             control_plane.map(Caveat::ControlPlaneDown),
             kube_proxy.map(Caveat::KubeProxyDown),
             (!down.is_empty()).then_some(Caveat::NotReady(down)),
         ];
-        objections.into_iter().flatten().collect()
+        caveats.into_iter().flatten().collect()
     }
 
     /// What the platform documents about rollbacks, if `--rollback` was given and the platform offers none.
