@@ -356,6 +356,8 @@ pub struct Task {
     pub(crate) recovery: Vec<String>,
     /// Whether the task's commands run `kubectl drain`.
     pub(crate) drains: bool,
+    /// Those of the task's blocks that do nothing but wait.
+    pub(super) waiting_blocks: Vec<String>,
     pub(super) source: &'static str,
     pub(super) tested: Tested,
     pub(super) purpose: TaskPurpose,
@@ -401,6 +403,11 @@ impl Task {
             Part::Block(block) => Some(block.as_str()),
             Part::Instruction(_) => None,
         })
+    }
+
+    /// Whether this block of the task does nothing but wait. The actual work is then in an instruction or another block.
+    pub(crate) fn only_waits_in(&self, block: &str) -> bool {
+        self.waiting_blocks.iter().any(|it| it == block)
     }
 
     pub(crate) fn uses_variable(&self, variable: &Variable) -> bool {

@@ -30,6 +30,7 @@ const MOST_LISTED_NAMES: usize = 10;
 const QUERIED_NODES: &str = "$(echo \"$nodes\")";
 
 const PREFLIGHT: &str = "{preflight}";
+const WAIT: &str = "{wait}";
 const OTHERS_RUN: &str = "{others-run}";
 /// The line that stands for [`TaskDraft::apiservers_first`]. No template has it: the writer finds its place.
 const APISERVERS_FIRST: &str = "{apiservers-first}";
@@ -337,8 +338,22 @@ impl RunbookWriter {
         let recovery = recovery
             .filter_map(|line| self.fill_placeholders(line.strip_prefix("#? ")?, &draft, ""))
             .collect();
-        let mut said_earlier = Vec::new();
-        let parts = self.write_instructions_and_commands(&lines, &draft, &mut said_earlier);
+        let (mut parts, mut said_earlier, mut waiting_blocks) = (Vec::new(), Vec::new(), Vec::new());
+        for lines in lines.chunk_by(|a, b| a.starts_with('#') == b.starts_with('#')) {
+            if lines[0].starts_with('#') {
+                let lines: Vec<String> = lines
+                    .iter()
+                    .filter_map(|line| self.write_sentence(line, &draft, &mut said_earlier))
+                    .collect();
+                parts.extend((!lines.is_empty()).then_some(Part::Instruction(lines)));
+            } else {
+                let block = self.write_shell_block(lines, &draft);
+                let is_wait =
+                    |line: &&str| line.starts_with(WAIT) || [OTHERS_RUN, APISERVERS_FIRST].contains(line);
+                waiting_blocks.extend(lines.iter().all(is_wait).then(|| block.clone()));
+                parts.push(Part::Block(block));
+            }
+        }
         Task {
             subject: draft.subject,
             moves: draft.moves,
@@ -346,33 +361,12 @@ impl RunbookWriter {
             said_earlier,
             recovery,
             drains: is_draining && draft.hosts.is_some(),
+            waiting_blocks,
             source: draft.template.source,
             tested: draft.template.tested,
             purpose: draft.template.purpose,
             previews: Vec::new(),
         }
-    }
-
-    /// Fills in these lines of a template, and groups them into instructions and blocks of shell commands.
-    fn write_instructions_and_commands(
-        &mut self,
-        lines: &[&str],
-        draft: &TaskDraft,
-        omitted_warnings: &mut Vec<String>,
-    ) -> Vec<Part> {
-        let sections = lines.chunk_by(|a, b| a.starts_with('#') == b.starts_with('#'));
-        let parts = sections.filter_map(|lines| {
-            if lines[0].starts_with('#') {
-                let lines: Vec<String> = lines
-                    .iter()
-                    .filter_map(|line| self.write_sentence(line, draft, omitted_warnings))
-                    .collect();
-                (!lines.is_empty()).then_some(Part::Instruction(lines))
-            } else {
-                Some(Part::Block(self.write_shell_block(lines, draft)))
-            }
-        });
-        parts.collect()
     }
 
     /// Fills in an instruction line of a template, as Markdown. `None` if its `{if:NAME}` does not hold, or if it is a
@@ -438,7 +432,7 @@ impl RunbookWriter {
                     shell::loop_over_nodes(QUERIED_NODES, &commands),
                 ];
                 // An empty answer would end the loop with success.
-                all.extend(self.commands_for_node(&["{wait}"], draft, ("", &draft.wait), 0));
+                all.extend(self.commands_for_node(&[WAIT], draft, ("", &draft.wait), 0));
                 all
             }
         };
@@ -496,7 +490,7 @@ impl RunbookWriter {
     ) -> Vec<String> {
         let mut commands = Vec::new();
         for &line in lines {
-            match line.strip_prefix("{wait}") {
+            match line.strip_prefix(WAIT) {
                 Some(own) => commands.extend(self.wait_commands(wait, own)),
                 None if line == OTHERS_RUN => commands.extend(self.wait_commands(&draft.others_run, "")),
                 None => commands.extend(self.fill_command(line, draft, node)),

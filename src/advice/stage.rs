@@ -378,6 +378,7 @@ fn text_only_task(text: String, source: &'static str) -> Task {
         said_earlier: Vec::new(),
         recovery: Vec::new(),
         drains: false,
+        waiting_blocks: Vec::new(),
         source,
         tested: Tested::Text,
         purpose: TaskPurpose::Change,

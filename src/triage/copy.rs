@@ -148,7 +148,7 @@ fn next_command_block_to_copy<H: ViewBackend>(
     let (place, all) = (app.state.copies % blocks.len(), blocks.len());
     let (task, text) = blocks[place];
     let which = match all {
-        1 if work::is_wait_only_command(text) => "only the wait".to_owned(),
+        1 if task.only_waits_in(text) => "only the wait".to_owned(),
         1 => "the command".to_owned(),
         _ => format!("command {} of {all}", place + 1),
     };

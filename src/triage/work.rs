@@ -109,14 +109,6 @@ pub(super) fn pool_or_node_name_of_task<'a>(task: &'a Task, no_pool_label: &'a s
     }
 }
 
-/// Whether a block of shell commands only checks variables or runs `kubectl skew wait`. The actual work is then in the
-/// instruction before it.
-pub(super) fn is_wait_only_command(command_block: &str) -> bool {
-    command_block
-        .lines()
-        .all(|line| line.starts_with(": ") || line.starts_with("kubectl skew wait "))
-}
-
 /// The steps for a pool, after the first `steps_done` steps of the plan.
 pub(super) fn remaining_steps_for_pool<'a>(
     report: &'a Judgement,

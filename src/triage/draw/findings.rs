@@ -120,7 +120,7 @@ pub(super) fn write_step_commands_and_notes(
         .collect();
     let first = parts.iter().position(|(_, part)| matches!(part, Part::Block(_)));
     let notes = first
-        .filter(|first| matches!(parts[*first].1, Part::Block(block) if !work::is_wait_only_command(block)));
+        .filter(|first| matches!(parts[*first], (task, Part::Block(block)) if !task.only_waits_in(block)));
     if let Some(notes) = notes {
         parts[..=notes].rotate_right(1);
     }
@@ -158,7 +158,7 @@ pub(super) fn write_step_commands_and_notes(
         };
         page.push_field(&label, &hints.join("; "), Some(Paint::Faint));
         if is_copied_by_y_key && number == 1 {
-            page.push_command_to_keep_visible(block, work::is_wait_only_command(block));
+            page.push_command_to_keep_visible(block, task.only_waits_in(block));
         } else {
             page.push_command(block);
         }

@@ -1,14 +1,14 @@
 //! The view tells the truth about pools whose nodes run several versions.
 
 use kubectl_skew::inventory::Inventory;
-use kubectl_skew::triage::Effect;
+use kubectl_skew::triage::{App, Effect, InitialState};
 
 use super::keys::line;
 use super::pools::{copied, cursor};
 use super::screens::snapshot;
 use super::turns::{LATER, y_stops};
 use crate::render::six_hundred;
-use crate::support::view::{mixed, of_dump, open, press, seen, types};
+use crate::support::view::{Engine, mixed, of_dump, open, press, seen, types};
 
 const SMALL: (u16, u16) = (80, 24);
 
@@ -191,13 +191,30 @@ fn a_wait_stays_behind_the_instruction_that_it_waits_for() {
 #[test]
 fn y_says_when_it_copies_only_a_wait() {
     use crate::support::objects::{kube_proxy, list, node};
-    let old = node("gpu-1", "v1.32.1-eks-1").label("karpenter.sh/nodepool", "gpu");
+    let names = [1, 2, 3].map(|it| format!("ip-10-120-107-10{it}.ap-southeast-2.compute.internal"));
+    let items = names.iter().flat_map(|name| {
+        let old = node(name, "v1.32.1-eks-1").label("karpenter.sh/nodepool", "gpu");
+        [old, kube_proxy(name, "v1.35.0")]
+    });
     let version = serde_json::json!({"serverVersion": {"gitVersion": "v1.35.1-eks-1"}});
-    let dump = format!("{}\n{version}\n", list(&[old, kube_proxy("gpu-1", "v1.35.0")]));
-    let mut app = open(of_dump(dump), Some("1.36"), (120, 40));
-    press(&mut app, &["y"]);
-    line(
-        &seen(&mut app, (120, 40)),
-        "sent to the terminal: only the wait of step 1 for gpu",
-    );
+    let dump = format!("{}\n{version}\n", list(&Vec::from_iter(items)));
+    // The exclusions make the wait continue on a second line.
+    for (excluded, lines) in [(&[][..], 2), (&names[1..], 3)] {
+        let mut engine = Engine::on(of_dump(dump.clone()));
+        for name in excluded {
+            engine.options = engine.options.exclude(&format!("node/{name}")).unwrap();
+        }
+        let start = InitialState {
+            target: "1.36".parse().ok(),
+            size: (120, 40),
+            ..InitialState::default()
+        };
+        let mut app = App::new(engine, start).unwrap();
+        let block = copied(press(&mut app, &["y"]));
+        assert_eq!(block.lines().count(), lines, "{block}");
+        let screen = seen(&mut app, (120, 40));
+        line(&screen, "sent to the terminal: only the wait of step 1 for gpu");
+        let places = ["Karpenter replaces", "kubectl skew wait"].map(|it| screen.find(it).unwrap());
+        assert!(places.is_sorted(), "{screen}");
+    }
 }
