@@ -82,6 +82,11 @@ fn most_urgent_upgrade_reason(pool: &PoolMove) -> String {
 /// The sentence about the nodes that a step also replaces or restarts: `This step also replaces 5 nodes: pool a (2
 /// nodes), pool b (3 nodes)`. Pools beyond `max_pools` are counted.
 pub(crate) fn replaced_nodes_note(replaced: &Replaced, max_pools: usize) -> String {
+    format!("This step {}", replaced_nodes_phrase(replaced, max_pools))
+}
+
+/// The words of [`replaced_nodes_note`] that follow "This step".
+pub(crate) fn replaced_nodes_phrase(replaced: &Replaced, max_pools: usize) -> String {
     let what = if replaced.is_in_place() {
         "replaces the kubelet of"
     } else if replaced.restarts_machines_with_new_os() {
@@ -89,10 +94,7 @@ pub(crate) fn replaced_nodes_note(replaced: &Replaced, max_pools: usize) -> Stri
     } else {
         "replaces"
     };
-    let all = format!(
-        "This step also {what} {}",
-        count_with_noun(replaced.nodes(), "node")
-    );
+    let all = format!("also {what} {}", count_with_noun(replaced.nodes(), "node"));
     let pools = replaced.pools();
     if let [only] = pools {
         return match &only.name {

@@ -220,7 +220,7 @@ impl MarkdownComment {
 /// are counted.
 fn escape_and_shorten_reason(part: &SummaryPart, bytes_left: &mut usize) -> String {
     let Some((first, others)) = part.blockers.split_first() else {
-        return escape_prose(&part.status);
+        return escape_prose(&part.reason());
     };
     let first = escape_prose(&format!("{}{first}", part.status));
     let items = others.iter().map(|name| escape_prose(name));

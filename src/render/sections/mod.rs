@@ -7,6 +7,7 @@ mod findings;
 mod plan;
 
 use std::borrow::Cow;
+use std::fmt;
 
 use super::node_rows::ShownNodes;
 use super::sentences::{self, PoolsOfNodes, StepLine};
@@ -61,14 +62,27 @@ pub(super) struct Section<'a> {
 pub(super) struct SummaryPart {
     pub(super) text: String,
     pub(super) verdict: Option<Verdict>,
-    /// The words after the verdict, up to the blockers: "blocked by ".
-    pub(super) status: String,
+    pub(super) status: PathStatus,
     pub(super) blockers: Vec<String>,
 }
 
 impl SummaryPart {
     pub(super) fn reason(&self) -> String {
         format!("{}{}", self.status, self.blockers.join(", "))
+    }
+}
+
+/// The words between a verdict's sign and the blockers: "blocked by ".
+#[derive(Default)]
+pub(super) struct PathStatus {
+    /// The verdict whose name is the first word. Where that name stands in for the sign, it is not repeated.
+    pub(super) named_verdict: Option<Verdict>,
+    pub(super) rest: String,
+}
+
+impl fmt::Display for PathStatus {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}", self.named_verdict.map_or("", Verdict::name), self.rest)
     }
 }
 
@@ -127,7 +141,7 @@ impl From<String> for SummaryPart {
         Self {
             text,
             verdict: None,
-            status: String::new(),
+            status: PathStatus::default(),
             blockers: Vec::new(),
         }
     }

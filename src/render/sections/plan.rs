@@ -1,6 +1,8 @@
 //! The path, with what blocks each minor, and the plan, with a line for each pool of a step.
 
-use super::{BEFORE, DetailLevel, LabelledDetail, Note, PlanStep, Section, SectionBuilder, SummaryPart};
+use super::{
+    BEFORE, DetailLevel, LabelledDetail, Note, PathStatus, PlanStep, Section, SectionBuilder, SummaryPart,
+};
 use crate::advice::{self, StepAdvice, Subject, Task};
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
 use crate::platforms::TaskPurpose;
@@ -63,14 +65,14 @@ impl<'a> SectionBuilder<'a, '_> {
         })
     }
 
-    /// The words after a minor version in the upgrade path, such as "blocked by ", and the names that follow them. What already blocks the previous minor
-    /// version is not named again.
+    /// The words after a minor version in the upgrade path, such as "blocked by ", and the names that follow them. What
+    /// already blocks the previous minor version is not named again.
     fn path_entry_status_and_names(
         &self,
         hop: &PathHop,
         blockers: &UpgradeBlockers<'_>,
         previous_blockers: &UpgradeBlockers<'_>,
-    ) -> (String, Vec<String>) {
+    ) -> (PathStatus, Vec<String>) {
         let report = self.report;
         let at_most = if self.depth.is_briefest() {
             NAMES
@@ -97,16 +99,16 @@ impl<'a> SectionBuilder<'a, '_> {
         } else {
             format!(" on {}", sentences::names(&older, NAMES))
         };
-        let status = match (is_blocked, is_under_way, hop.verdict) {
-            (true, true, _) => format!("under way{on}, already too new for "),
-            (false, true, _) => format!("under way{on}"),
-            (true, false, _) if is_first => "blocked by ".to_owned(),
-            (true, false, _) if names.is_empty() => "as before".to_owned(),
-            (true, false, _) => "also by ".to_owned(),
-            (false, false, Verdict::Ready) => String::new(),
-            (false, false, verdict) => verdict.name().to_owned(),
+        let (named_verdict, rest) = match (is_blocked, is_under_way, hop.verdict) {
+            (true, true, _) => (None, format!("under way{on}, already too new for ")),
+            (false, true, _) => (None, format!("under way{on}")),
+            (true, false, _) if is_first => (Some(Verdict::Blocked), " by ".to_owned()),
+            (true, false, _) if names.is_empty() => (None, "as before".to_owned()),
+            (true, false, _) => (None, "also by ".to_owned()),
+            (false, false, Verdict::Ready) => (None, String::new()),
+            (false, false, verdict) => (Some(verdict), String::new()),
         };
-        (status, names)
+        (PathStatus { named_verdict, rest }, names)
     }
 
     /// Whether the brief terminal output omits the plan, because it has only the control plane upgrades that the section

@@ -9,7 +9,7 @@ use crate::inventory::component::Component;
 use crate::lists::group_by_key_in_first_seen_order;
 use crate::plan::steps::{Reason, Step, StepKind};
 use crate::render::advice::{
-    pool_version_change_text, replaced_nodes_note, step_version_change_text, why_pool_is_upgraded,
+    pool_version_change_text, replaced_nodes_phrase, step_version_change_text, why_pool_is_upgraded,
 };
 use crate::render::node_rows::label_for_nodes_without_pool;
 use crate::report::Judgement;
@@ -172,7 +172,7 @@ pub(in crate::render) fn control_plane_upgrade_warnings(report: &Judgement, step
     let is_final = advice.is_final().then(|| "cannot be rolled back".to_owned());
     let nodes = advice
         .replaced()
-        .map(|nodes| replaced_nodes_note(nodes, NAMES).replacen("This", "this", 1));
+        .map(|nodes| format!("this step {}", replaced_nodes_phrase(nodes, NAMES)));
     is_final.into_iter().chain(nodes).collect()
 }
 

@@ -149,12 +149,14 @@ impl<'a> TerminalWriter<'a> {
                 Some(verdict) => {
                     let mark =
                         theme.colorize(theme.verdict_symbol_or_word(verdict), Paint::of_verdict(verdict));
-                    // Without signs, the mark is the first word of the reason.
-                    let reason = part.reason();
+                    let is_named_by_mark =
+                        !theme.supports_unicode_symbols() && part.status.named_verdict == Some(verdict);
+                    let reason = if is_named_by_mark {
+                        format!("{}{}", part.status.rest, part.blockers.join(", "))
+                    } else {
+                        part.reason()
+                    };
                     let reason = theme.escape_for_terminal(&reason);
-                    let reason = reason
-                        .strip_prefix(theme.verdict_symbol_or_word(verdict))
-                        .unwrap_or(&reason);
                     format!("{text} {mark} {}", reason.trim_start())
                         .trim_end()
                         .to_owned()
