@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
 use super::hosts::CommandHosts;
-use super::model::{OldKubelets, Subject, Task};
+use super::model::{Subject, Task};
 use super::script::RunbookWriter;
 use super::wait::WaitCommands;
 use super::{quorum, release};
@@ -15,9 +15,6 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
 use crate::platforms::{MinorNote, SpecialProcedure, TaskTemplate, general, kubeadm};
-
-/// The last minor in which kubeadm allows kubelets only one minor behind.
-const LAST_STRICT_MINOR: Minor = Minor::new(28);
 
 pub(super) fn manages_node(cluster: &SimulatedCluster<'_>, node: usize) -> bool {
     cluster.upgrader(node).procedure == SpecialProcedure::Kubeadm
@@ -152,6 +149,7 @@ pub(super) fn upgrade_task_per_server(
             draft.add_note(kubeadm::UNDER_WAY, []);
         }
         if applies {
+            script.of_step.runs_kubeadm_apply = true;
             note_refusal_of_old_kubelets(&mut draft, cluster, script, step);
             draft.preparation = (!cluster.is_patching).then_some(&kubeadm::SWITCH_REPOSITORY);
             draft
@@ -179,35 +177,21 @@ pub(super) fn upgrade_task_per_server(
 }
 
 /// Adds a note if `kubeadm upgrade apply` would refuse a kubelet that is too old at this point, which it also does at the
-/// version that runs. See `detectTooOldKubelets` in cmd/kubeadm/app/phases/upgrade/policy.go of Kubernetes.
+/// version that runs.
 fn note_refusal_of_old_kubelets(
     draft: &mut TaskDraft,
     cluster: &SimulatedCluster<'_>,
     script: &mut RunbookWriter,
     step: &Step,
 ) {
-    let is_strict = step.to <= LAST_STRICT_MINOR;
-    let mut record = |oldest_accepted, nodes: &[usize]| {
-        script.of_step.refused_for = (!nodes.is_empty()).then(|| OldKubelets {
-            oldest_accepted,
-            nodes: nodes
-                .iter()
-                .map(|&node| cluster.node(node).name.clone())
-                .collect(),
-        });
-    };
+    let is_strict = step.to <= kubeadm::LAST_STRICT_MINOR;
     if is_strict && step.kind == StepKind::Hop && step.from < step.to {
-        let old = cluster
-            .non_virtual_nodes()
-            .filter(|&node| cluster.node_has_not_reached(node, step.from));
-        let old: Vec<usize> = old.collect();
-        record(step.from, &old);
-        if !old.is_empty() {
+        if (cluster.non_virtual_nodes()).any(|node| cluster.node_has_not_reached(node, step.from)) {
             draft.add_note(kubeadm::REFUSES_OLD_KUBELETS, [("from", step.from.to_string())]);
         }
         return;
     }
-    let oldest = step.to.older_by(if is_strict { 1 } else { 3 });
+    let oldest = kubeadm::oldest_kubelet_accepted(step.to);
     let is_old = |&node: &usize| {
         cluster
             .kubelet_minor_after_planned_steps(node)
@@ -220,7 +204,6 @@ fn note_refusal_of_old_kubelets(
         .filter(is_unnamed)
         .filter(is_old)
         .collect();
-    record(oldest, &old);
     let (servers, workers): (Vec<usize>, _) = old.into_iter().partition(|&node| cluster.is_server(node));
     for (note, word, nodes) in [
         (kubeadm::REFUSES_WORKERS, "workers", workers),

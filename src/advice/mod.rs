@@ -55,6 +55,6 @@ pub use crate::platforms::Tested;
 pub(crate) use access::ClusterAccess;
 pub(crate) use closing::RunbookRequest;
 pub(crate) use etcd::EtcdPatchBy;
+pub(crate) use model::PatchRange;
 pub use model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task, Variable};
-pub(crate) use model::{OldKubelets, PatchRange};
 pub(crate) use stage::build_runbook_advice;

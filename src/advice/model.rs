@@ -144,21 +144,14 @@ pub struct StepAdvice {
     pub(crate) etcd_patches: EtcdPatches,
     /// Whether the step begins with the preflight check.
     pub(crate) has_preflight_check: bool,
-    /// The kubelets for which kubeadm refuses this step.
-    pub(crate) refused_for: Option<OldKubelets>,
+    /// Whether the step's commands include `kubeadm upgrade apply`.
+    pub(crate) runs_kubeadm_apply: bool,
     pub(super) part_of: Option<usize>,
     /// The version that `--target` names, if it has a patch and this step installs that patch.
     pub(super) release: Option<String>,
     pub(super) patch: Option<PatchRange>,
     pub(super) tasks: Vec<Task>,
     pub(super) recovery: Vec<String>,
-}
-
-/// Nodes whose kubelets are older than kubeadm accepts in a step.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct OldKubelets {
-    pub(crate) oldest_accepted: Minor,
-    pub(crate) nodes: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

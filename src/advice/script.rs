@@ -8,7 +8,7 @@ use super::cluster::SimulatedCluster;
 use super::conditions::{self, TemplateConditions};
 use super::draft::{TaskDraft, UncordonAfterDrain};
 use super::hosts::CommandHosts;
-use super::model::{OldKubelets, Part, Subject, Task, Variable};
+use super::model::{Part, Subject, Task, Variable};
 use super::preflight::Preflight;
 use super::release::ReleaseChooser;
 use super::shell;
@@ -43,7 +43,7 @@ pub(super) struct StepState {
     pub(super) preflight: Option<Preflight>,
     /// Whether a task has taken a preflight check.
     pub(super) has_preflight_check: bool,
-    pub(super) refused_for: Option<OldKubelets>,
+    pub(super) runs_kubeadm_apply: bool,
     /// The checkboxes for the end of the step.
     pub(super) follow_ups: Vec<Task>,
 }

@@ -18,7 +18,6 @@ use crate::policy::question::{FailOn, Question, Target};
 use crate::policy::waivers::{Acceptance, Accepted};
 use crate::policy::{target, waiver_file};
 use crate::report::ExpectedProgress;
-use crate::risks::Risk;
 use crate::run_flags::{Flag, RunFlags};
 
 /// The options for checking a cluster. Each method sets the command-line flag of the same name. Without any, the cluster
@@ -124,7 +123,7 @@ impl Options {
         self
     }
 
-    /// Fails the gate if there is a [`Risk`] that no waiver covers.
+    /// Fails the gate if there is a [`Risk`](crate::Risk) that no waiver covers.
     #[must_use]
     pub fn fail_on_risk(mut self, fail: bool) -> Self {
         self.fail_on_risk = fail;
@@ -265,11 +264,6 @@ impl Options {
         self.preflight && self.question.target.is_some() && !self.question.rollback
     }
 
-    /// Whether this risk fails the gate, unless a waiver covers it.
-    pub(super) fn gate_fails_on_risk(&self, risk: &Risk) -> bool {
-        self.fail_on_risk || self.is_upgrade_preflight() && risk.stops_preflight
-    }
-
     /// The result that each waiver has in a cluster without any matching finding or risk: expired, unmatched, and so on.
     pub(crate) fn waiver_results_without_any_match(&self) -> Vec<Accepted> {
         let waivers = &self.question.waivers;
@@ -277,7 +271,7 @@ impl Options {
             &mut [],
             &Acceptance::apply_waivers_to_findings(waivers, &[], &[]),
             waivers.today,
-            |_| false,
+            false,
         )
     }
 

@@ -119,9 +119,8 @@ impl AdviceAndRiskInputs<'_> {
         };
         let mut found = risks::find_risks(checks, &context);
         let today = options.question.waivers.today;
-        let waivers = risks::apply_waivers(&mut found, &self.assessment.accepted, today, |risk| {
-            options.gate_fails_on_risk(risk)
-        });
+        let waivers =
+            risks::apply_waivers(&mut found, &self.assessment.accepted, today, options.fail_on_risk);
         (found, waivers)
     }
 }

@@ -17,7 +17,7 @@ use crate::policy::goal::TargetVersion;
 use crate::policy::rules::rollout;
 use crate::policy::{self, platforms};
 use crate::report::good_until::SupportedControlPlaneMinors;
-use crate::report::{self, AsRead, ExpectedProgress, Judgement, ReportParts, Source};
+use crate::report::{self, AsRead, ExpectedProgress, Judgement, Preflight, ReportParts, Source};
 use crate::risks;
 
 /// Checks a cluster against the version skew policy, and plans the way to the target.
@@ -151,18 +151,7 @@ impl ClusterToJudge {
             assumed,
             excluded: self.excluded,
         });
-        let prints_waiver = options.is_upgrade_preflight()
-            && risks
-                .iter()
-                .any(|it| it.fails_gate() && it.has_traceless_remedy());
         let judgement = Judgement {
-            waiver_date: prints_waiver.then(|| {
-                options
-                    .question
-                    .waivers
-                    .today
-                    .saturating_add(jiff::Span::new().weeks(1))
-            }),
             good_until: SupportedControlPlaneMinors::from_report(&report, &policy),
             report,
             plan_facts: plans.facts,
@@ -181,7 +170,7 @@ impl ClusterToJudge {
             behind: progress.behind,
             outcome: progress.outcome,
             asks_for_drains: options.check_drains,
-            asks_preflight: options.is_upgrade_preflight(),
+            preflight: Preflight::default(),
             unmatched_excludes: self.unmatched_excludes,
             cordoned_hosts: progress.cordoned_hosts,
             leaving: progress.leaving,
@@ -189,7 +178,9 @@ impl ClusterToJudge {
             as_read: as_read.flatten(),
             read_at: self.read_at,
         };
-        Ok(judgement.with_gate_decided())
+        Ok(judgement
+            .with_preflight_decided(options.is_upgrade_preflight(), options.question.waivers.today)
+            .with_gate_decided())
     }
 }
 

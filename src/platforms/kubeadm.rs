@@ -13,6 +13,7 @@ use super::template::{
 };
 use super::upgrader::{BY_HAND, LINUX, NodeCondition, NodeRollback, NodeUpgrader};
 use super::{general, kubespray};
+use crate::inventory::version::Minor;
 
 pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     variants: &[(
@@ -82,6 +83,15 @@ pub(super) const LIMITS: PlatformLimits = PlatformLimits {
     )
     .for_apiserver_minors(0..=28)],
 };
+
+/// The last minor in which kubeadm allows kubelets only one minor behind.
+pub(crate) const LAST_STRICT_MINOR: Minor = Minor::new(28);
+
+/// The oldest kubelet beside which `kubeadm upgrade apply` goes to this minor. See `detectTooOldKubelets` in
+/// cmd/kubeadm/app/phases/upgrade/policy.go of Kubernetes.
+pub(crate) fn oldest_kubelet_accepted(to: Minor) -> Minor {
+    to.older_by(if to <= LAST_STRICT_MINOR { 1 } else { 3 })
+}
 
 pub(crate) static HOSTS: NodeUpgrader = NodeUpgrader {
     name: "kubeadm host",

@@ -8,7 +8,7 @@ use super::{Style, sentences};
 use crate::platforms::{self, LIMITS, LimitRow, ServerMinors};
 use crate::policy::rules::{self, Rule};
 use crate::report::{FindingRow, Judgement, Report};
-use crate::risks::{CHECKS, PreflightStop, RiskCheck};
+use crate::risks::{CHECKS, PreflightRule, PreflightStop, RiskCheck};
 
 /// The width of a label such as "why" or "fix", with its padding, in terminal columns.
 const LABEL: usize = 10;
@@ -274,14 +274,14 @@ pub(crate) fn write_risk_explanation(
 ) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
     writeln!(out, "{}  risk\n", theme.colorize(check.key, Paint::Strong))?;
-    let preflight = match PreflightStop::of_key(check.key) {
-        PreflightStop::Always => "It stops --preflight in any step.",
-        PreflightStop::AnyUpgrade | PreflightStop::OwnUpgrade => {
+    let preflight = match check.preflight {
+        PreflightRule::ForAll(PreflightStop::Always) => "It stops --preflight in any step.".to_owned(),
+        PreflightRule::ForAll(PreflightStop::AnyUpgrade | PreflightStop::OwnUpgrade) => {
             "It stops --preflight for the control plane upgrade whose step it concerns, unless that is under way."
+                .to_owned()
         }
-        PreflightStop::Never => check
-            .preflight_exception()
-            .unwrap_or("It does not stop --preflight."),
+        PreflightRule::ForAll(PreflightStop::Never) => "It does not stop --preflight.".to_owned(),
+        PreflightRule::ByEvidence { condition, .. } => format!("It stops --preflight {condition}."),
     };
     let gate = format!(
         "A risk changes neither the plan nor the verdict. {preflight} With --fail-on-risk the exit code is 2. A waiver \

@@ -2,7 +2,7 @@
 
 use super::judgement::{ExpectedProgress, Judgement, UpgradeOutcome};
 use super::model::{FindingRow, Report};
-use crate::advice::OldKubelets;
+use super::preflight::Refusal;
 use crate::inventory::gap::Gap;
 use crate::plan::rest::TargetProgress;
 use crate::plan::steps::{Reason, Step};
@@ -19,7 +19,7 @@ pub(crate) enum GateFailureCause<'a> {
     /// `--preflight` has found a step that the plan has before the control plane upgrade, and that no blocker stands for.
     StepFirst(&'a Step),
     /// `--preflight` has found that kubeadm would refuse the control plane upgrade.
-    Refused(&'a OldKubelets),
+    Refused(&'a Refusal),
     /// `--verify` has found a component that has not reached the target version.
     Left(&'a TargetProgress),
     /// `--verify` cannot confirm that the target is reached, because the patch version of a component is unknown.
@@ -36,22 +36,6 @@ pub(crate) enum VerifyAnswer {
     NotDone,
     Unknown,
     Done,
-}
-
-/// The answer of `--preflight`: whether the upgrade may start.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum PreflightAnswer {
-    Go,
-    Stop,
-}
-
-impl PreflightAnswer {
-    pub(crate) const fn word(self) -> &'static str {
-        match self {
-            Self::Go => "GO",
-            Self::Stop => "STOP",
-        }
-    }
 }
 
 impl<'a> GateFailureCause<'a> {
@@ -154,16 +138,6 @@ impl Judgement {
         })
     }
 
-    /// The answer of `--preflight`, which is the result of the gate; `None` if that was not asked.
-    pub(crate) fn preflight_answer(&self) -> Option<PreflightAnswer> {
-        let answer = if self.gate.passed {
-            PreflightAnswer::Go
-        } else {
-            PreflightAnswer::Stop
-        };
-        self.asks_preflight.then_some(answer)
-    }
-
     /// Whether the report says DONE: the upgrade or rollback to the target is complete.
     pub(crate) fn is_version_change_complete(&self) -> bool {
         let is_expected = self.expects != ExpectedProgress::BeforeTarget || self.reached.is_some();
@@ -176,7 +150,7 @@ impl Judgement {
     /// Whether `--fail-on-risk` is among the reasons why the gate fails.
     pub(crate) fn gate_fails_by_fail_on_risk_flag(&self) -> bool {
         self.gate_failure_causes().any(|cause| match cause {
-            GateFailureCause::Risk(risk) => !(self.asks_preflight && risk.stops_preflight),
+            GateFailureCause::Risk(risk) => !(self.preflight.is_asked && self.stops_next_upgrade(risk)),
             _ => matches!(cause, GateFailureCause::Drains(_)),
         })
     }

@@ -5,6 +5,7 @@ use std::ops::Deref;
 use super::as_read::AsRead;
 use super::good_until::SupportedControlPlaneMinors;
 use super::model::Report;
+use super::preflight::Preflight;
 use crate::advice::Advice;
 use crate::collect::masking::SecretMasker;
 use crate::plan::facts::PlanFacts;
@@ -79,10 +80,7 @@ pub struct Judgement {
     pub(crate) requires_drain_check: bool,
     /// Whether `--check-drains` was typed.
     pub(crate) asks_for_drains: bool,
-    /// Whether `--preflight` was given with the target of an upgrade.
-    pub(crate) asks_preflight: bool,
-    /// The last day of the waiver that STOP prints: a week from today. `None` if it prints none.
-    pub(crate) waiver_date: Option<jiff::civil::Date>,
+    pub(crate) preflight: Preflight,
     /// Whether a node was read from a row of a printed table, and not from a Node object.
     pub(crate) has_table_rows: bool,
     /// Whether a dump has the pods of OpenShift's control plane, and not the ClusterOperators with their versions.

@@ -12,8 +12,8 @@ pub(crate) mod good_until;
 mod judgement;
 mod model;
 mod narrow;
+mod preflight;
 mod rows;
-mod step_first;
 mod waivers;
 
 pub use crate::collect::location::Location;
@@ -30,7 +30,7 @@ pub use as_read::AsRead;
 #[doc(hidden)]
 pub use assemble::{ReportParts, assemble};
 pub(crate) use caveats::Caveat;
-pub(crate) use gate_causes::{GateFailureCause, PreflightAnswer, VerifyAnswer};
+pub(crate) use gate_causes::{GateFailureCause, VerifyAnswer};
 #[doc(hidden)]
 pub use judgement::ExpectedProgress;
 pub use judgement::Judgement;
@@ -39,3 +39,4 @@ pub use model::{
     ControlPlane, FindingRow, InstanceRow, Mode, NodeRow, OutToday, PolicyInForce, PoolRow, ProxyRow,
     ReadVersion, Report, Source, StrayProxy, Summary,
 };
+pub(crate) use preflight::{Preflight, PreflightAnswer, Refusal, Stop, StopCause, WayOn};

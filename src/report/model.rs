@@ -233,6 +233,13 @@ pub struct ControlPlane {
     pub instances: Vec<InstanceRow>,
 }
 
+impl ControlPlane {
+    /// Whether the kube-apiservers run two minor versions.
+    pub(crate) fn is_upgrade_under_way(&self) -> bool {
+        self.oldest < self.newest
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct InstanceRow {

@@ -2,7 +2,9 @@
 //! refuses the control plane step for it.
 
 use super::last_minor;
-use super::risk::{CgroupEvidence, Evidence, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{
+    CgroupEvidence, Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source,
+};
 use crate::inventory::Node;
 use crate::inventory::labels::ACK_CGROUP;
 use crate::inventory::os_image::{OperatingSystem, OsOrKernelVersion};
@@ -19,6 +21,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           Debian up to 10, Fedora up to 30, Ubuntu up to 21.04, Red Hat Enterprise Linux and its rebuilds up to 8, SUSE \
           Linux Enterprise Server up to 15 SP5, and any kernel below 4.15.",
     remedy: "Run 'stat -fc %T /sys/fs/cgroup/' on the node. If it prints tmpfs, move the node to cgroup v2 first.",
+    preflight: PreflightRule::ForAll(PreflightStop::OwnUpgrade),
     sources: || {
         let installers = platforms::ALL
             .iter()

@@ -1,6 +1,8 @@
 //! `add-on/cluster-autoscaler`: the minor of cluster-autoscaler is too far from that of the control plane.
 
-use super::risk::{AutoscalerMismatch, Evidence, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{
+    AutoscalerMismatch, Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source,
+};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
 use crate::platforms::kops;
@@ -14,6 +16,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           pods then stay pending. Its releases follow those of Kubernetes by weeks, so one minor behind is not reported.",
     remedy: "Run the cluster-autoscaler of the control plane's minor version, and upgrade it after each control plane \
              upgrade.",
+    preflight: PreflightRule::ForAll(PreflightStop::Never),
     sources: || vec![SOURCE],
     find: find_cluster_autoscaler_risks,
 };

@@ -1,6 +1,6 @@
 //! `control-plane/not-ready`: a control plane node is NotReady, or a component or a member of etcd does not run.
 
-use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Node;
 use crate::inventory::runs::DownReason;
 
@@ -17,6 +17,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           refuses to start while a control plane node is NotReady. A static pod with a broken manifest does not fail: it \
           disappears.",
     remedy: "Repair the node or the component before the next step.",
+    preflight: PreflightRule::ForAll(PreflightStop::Always),
     sources: || vec![SOURCE, CONTROLLERS, VOTES],
     find: find_not_ready_control_plane,
 };

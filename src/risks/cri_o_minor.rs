@@ -1,6 +1,6 @@
 //! `node-runtime/cri-o-minor`: CRI-O runs another minor than the kubelet of its node.
 
-use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::platforms;
 
 pub(super) static CHECK: RiskCheck = RiskCheck {
@@ -10,6 +10,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
     why: "CRI-O 1.N is made for Kubernetes 1.N. Nothing enforces that, and upgrading a kubelet does not upgrade CRI-O, \
           so the difference grows with each node upgrade.",
     remedy: REMEDY,
+    preflight: PreflightRule::ForAll(PreflightStop::Never),
     sources: || vec![SOURCE],
     find: find_cri_o_minor_mismatches,
 };

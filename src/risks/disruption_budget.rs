@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Node;
 use crate::inventory::extras::{Budget, BudgetOperator};
 use crate::platforms;
@@ -21,6 +21,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
              CloudNativePG release their PDBs by themselves when that is safe, so do not change those. Longhorn blocks a \
              node with an attached volume or the last healthy replica of one, and CloudNativePG a primary without a ready \
              replica.",
+    preflight: PreflightRule::ForAll(PreflightStop::Never),
     sources: || {
         let held = platforms::ALL
             .iter()

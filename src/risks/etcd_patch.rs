@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext};
+use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext};
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{InstanceSource, Node};
@@ -24,6 +24,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
     remedy: "First upgrade the older servers to that release. If any server is already newer, leave it as it is, and \
              upgrade the older ones manually, one at a time. On kubeadm, first give every member that patch of etcd; \
              the report with --details says how.",
+    preflight: PreflightRule::ForAll(PreflightStop::OwnUpgrade),
     sources: || {
         let embedded = platforms::ALL.iter().flat_map(|spec| spec.embedded_etcd);
         let sources: BTreeSet<_> = embedded.flat_map(|it| [it.upgrade.source, it.source]).collect();

@@ -1,6 +1,6 @@
 //! `node/k3s-flannel`: an agent of k3s stays at a release whose Flannel does not work with the servers.
 
-use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Node;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
@@ -15,6 +15,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           they start no pods after a reboot. Another CNI is not detected: if you use one, accept the risk with a waiver.",
     remedy: "Upgrade these agents as soon as all servers run 1.32, and do not restart them at their old version. Plan \
              that first, with --target 1.32 --finish-nodes. If a server runs a newer minor version, use that one instead.",
+    preflight: PreflightRule::ForAll(PreflightStop::Never),
     sources: || vec![SOURCE],
     find: find_nodes_lacking_flannel_fix,
 };

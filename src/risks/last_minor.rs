@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext};
+use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext};
 use crate::inventory::Node;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::os_image::{OperatingSystem, OsOrKernelVersion};
@@ -28,6 +28,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           kubelets too.",
     remedy: "Replace the pool by one with a newer image, or upgrade Talos first. For nodes of Karpenter or of AKS \
              auto-provisioning, change the image in their node class; on kOps, in their instance group.",
+    preflight: PreflightRule::ForAll(PreflightStop::OwnUpgrade),
     sources: || {
         let ends = platforms::ALL.iter().flat_map(|spec| spec.image_ends);
         let hints = ends

@@ -27,8 +27,8 @@ pub(crate) use cri_o_minor::REMEDY as CRI_O_REMEDY;
 pub(crate) use old_iptables_chains::REMEDY as OLD_CHAINS_REMEDY;
 pub use risk::Risk;
 pub(crate) use risk::{
-    AutoscalerMismatch, CgroupEvidence, Evidence, NoRoom, NotReady, PreflightStop, RiskCheck, RiskContext,
-    UnplannedUpgrade,
+    AutoscalerMismatch, CgroupEvidence, Evidence, NoRoom, NotReady, PreflightRule, PreflightStop, RiskCheck,
+    RiskContext, UnplannedUpgrade,
 };
 pub(crate) use stage::{BEFORE_ADVICE, CHECKS, apply_waivers, find_risks, risk_check_with_key};
 pub use unchecked::Unchecked;

@@ -1,6 +1,8 @@
 //! `node/cordoned`: cordons leave no worker for the pods, today or during a drain.
 
-use super::risk::{Evidence, NoRoom, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{
+    Evidence, NoRoom, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source,
+};
 use crate::inventory::Node;
 use crate::inventory::apiservers::Apiservers;
 use crate::plan::steps::StepKind;
@@ -17,6 +19,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
     why: "A cordoned node takes no new pods. Evicted pods then stay pending, and a drain that a PodDisruptionBudget blocks \
           does not finish. An interrupted drain leaves such a cordon behind.",
     remedy: "Uncordon these nodes, unless they were cordoned for another reason; in that case add a worker.",
+    preflight: PreflightRule::ForAll(PreflightStop::Never),
     sources: || vec![SOURCE],
     find: find_cordoned_nodes,
 };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Node;
 use crate::inventory::runs::DownReason;
 
@@ -15,6 +15,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           unavailable, and a wait for it does not end.",
     remedy: "Find the cause in its log or its events. Repair it first, unless the first step of the plan is the repair. \
              Do not wait for a later step: new nodes can get the same pod.",
+    preflight: PreflightRule::ForAll(PreflightStop::Never),
     sources: || vec![SOURCE],
     find: find_kube_proxy_problems,
 };

@@ -3,7 +3,9 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::risk::{Evidence, NotReady, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{
+    Evidence, NotReady, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source,
+};
 use crate::inventory::component::Component;
 use crate::inventory::version::Version;
 use crate::inventory::{KubeProxy, Node, ProxyUpgradeUnit, Workload};
@@ -21,6 +23,14 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           to be Ready.",
     remedy: "Repair or replace the node first, or remove its Node if it is permanently lost. But a kube-proxy that is out of \
              policy today can itself keep new nodes NotReady; in that case, try its update first.",
+    preflight: PreflightRule::ByEvidence {
+        condition: "only if no node is Ready, or the platform refuses the upgrade, unless that is under way",
+        stop: |evidence| match evidence {
+            Evidence::NotReady(NotReady::All) => PreflightStop::AnyUpgrade,
+            Evidence::NotReady(NotReady::RefusedBy(_)) => PreflightStop::OwnUpgrade,
+            _ => PreflightStop::Never,
+        },
+    },
     sources: || {
         let refusing = platforms::ALL.iter().filter_map(|spec| spec.needs_ready_nodes);
         [NODES, DAEMON_SETS].into_iter().chain(refusing).collect()

@@ -1,6 +1,6 @@
 //! `node/unmanaged`: the platform's command fails with a node that runs another operating system.
 
-use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext};
+use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext};
 use crate::platforms;
 
 pub(super) static CHECK: RiskCheck = RiskCheck {
@@ -10,6 +10,11 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
     why: "talosctl upgrade-k8s calls the Talos API of every control plane node, and of every worker unless it has \
           --upgrade-kubelet=false. It stops at a node that does not answer, and cannot leave one out.",
     remedy: "Keep --upgrade-kubelet=false, and upgrade the kubelets node by node.",
+    preflight: PreflightRule::ByEvidence {
+        condition: "only for a control plane node, unless the upgrade is under way",
+        // Only with such a node does the risk concern the control plane's step.
+        stop: |_| PreflightStop::OwnUpgrade,
+    },
     sources: || {
         let own = platforms::ALL.iter().filter_map(|spec| spec.foreign_node_hint);
         own.map(|it| it.source).collect()

@@ -1,6 +1,6 @@
 //! `node/old-iptables-chains`: a kube-proxy is so old that its update would skip the versions that remove its chains.
 
-use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{KubeProxy, Node, ProxyUpgradeUnit};
@@ -13,6 +13,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           pods of a Service change, kube-proxy can then no longer write its rules, although it stays ready. That needs \
           the iptables mode and a Service with externalTrafficPolicy: Local; neither is checked.",
     remedy: REMEDY,
+    preflight: PreflightRule::ForAll(PreflightStop::Never),
     sources: || vec![SOURCE],
     find: find_skipped_iptables_cleanups,
 };

@@ -1,6 +1,6 @@
 //! `control-plane/operator`: a ClusterOperator of OpenShift is Degraded or not Available, or does not allow the upgrade.
 
-use super::risk::{Evidence, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Instance;
 use crate::inventory::health::OperatorState;
 use crate::plan::steps::StepKind;
@@ -13,6 +13,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
     why: "OpenShift refuses an update to the next minor version while an operator reports Upgradeable=False. An update \
           does not finish while an operator is Degraded or not Available.",
     remedy: "Do what the operator's message says.",
+    preflight: PreflightRule::ForAll(PreflightStop::Always),
     sources: || vec![SOURCE],
     find: find_cluster_operator_risks,
 };

@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use foldhash::HashMap;
 
 use crate::advice::{Advice, EtcdPatchBy};
-use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::extras::BudgetOperator;
 use crate::inventory::health::{UnhealthyContainer, UnhealthyOperator};
@@ -30,6 +29,7 @@ pub(crate) struct RiskCheck {
     pub(crate) what: &'static str,
     pub(crate) why: &'static str,
     pub(crate) remedy: &'static str,
+    pub(crate) preflight: PreflightRule,
     pub(crate) sources: fn() -> Vec<Source>,
     pub(super) find: fn(&RiskContext<'_>, &mut RiskCollector),
 }
@@ -39,19 +39,18 @@ impl RiskCheck {
     pub(crate) fn is_about_drains(&self) -> bool {
         self.key == super::disruption_budget::CHECK.key
     }
+}
 
-    /// The sentence for `explain` on the cases that [`Risk::preflight_stop`] adds for this key.
-    pub(crate) fn preflight_exception(&self) -> Option<&'static str> {
-        if self.key == super::node_not_ready::CHECK.key {
-            Some(
-                "It stops --preflight only if no node is Ready, or the platform refuses the upgrade, unless that is under way.",
-            )
-        } else {
-            (self.key == super::node_unmanaged::CHECK.key).then_some(
-                "It stops --preflight only for a control plane node, unless the upgrade is under way.",
-            )
-        }
-    }
+/// Whether the risks of a check stop `--preflight`. A risk does so if its failure has been seen, or if the tool's source or
+/// manual states it as certain.
+#[derive(Debug)]
+pub(crate) enum PreflightRule {
+    ForAll(PreflightStop),
+    ByEvidence {
+        /// The cases that stop the check, as the words after "It stops --preflight" in `explain`.
+        condition: &'static str,
+        stop: fn(&Evidence) -> PreflightStop,
+    },
 }
 
 /// When a risk stops `--preflight`, unless a waiver accepts it.
@@ -65,23 +64,6 @@ pub(crate) enum PreflightStop {
     OwnUpgrade,
     /// The risk only delays a step, or is cured after it.
     Never,
-}
-
-impl PreflightStop {
-    /// What holds for all risks with this key. [`Risk::preflight_stop`] adds single cases of `node/not-ready` and
-    /// `node/unmanaged`.
-    pub(crate) fn of_key(key: &str) -> Self {
-        if [&super::control_plane_not_ready::CHECK, &super::operator::CHECK]
-            .iter()
-            .any(|it| it.key == key)
-        {
-            Self::Always
-        } else if key.starts_with("control-plane/") || key.starts_with("node-image/") {
-            Self::OwnUpgrade
-        } else {
-            Self::Never
-        }
-    }
 }
 
 /// The facts in a cluster that show a risk. Nodes with equal evidence share one risk.
@@ -274,11 +256,10 @@ pub struct Risk {
     pub(super) steps: Vec<usize>,
     pub(super) citations: Vec<String>,
     pub(super) is_accepted: bool,
-    pub(super) fails_gate: bool,
+    pub(crate) fails_gate: bool,
     /// Its place among the risks of the report, by which a sentence records that it names this one.
     pub(crate) place: usize,
-    /// Whether `--preflight` stops for this risk now, unless a waiver accepts it.
-    pub(crate) stops_preflight: bool,
+    pub(crate) preflight_stop: PreflightStop,
 }
 
 impl Risk {
@@ -324,29 +305,6 @@ impl Risk {
     /// Whether this is the risk `node/kube-proxy`.
     pub(crate) fn is_kube_proxy_down(&self) -> bool {
         self.key == super::node_kube_proxy::CHECK.key
-    }
-
-    pub(crate) fn preflight_stop(&self) -> PreflightStop {
-        match self.evidence {
-            Evidence::NotReady(NotReady::All) => PreflightStop::AnyUpgrade,
-            // The platform refuses the step.
-            Evidence::NotReady(NotReady::RefusedBy(_)) | Evidence::Unmanaged { .. } => {
-                PreflightStop::OwnUpgrade
-            }
-            _ => PreflightStop::of_key(self.key),
-        }
-    }
-
-    /// Whether the risk has a remedy after which the cluster looks the same, such as a flag of kubeadm or a boot option.
-    pub(crate) fn has_traceless_remedy(&self) -> bool {
-        match self.evidence {
-            Evidence::KubeadmEtcd { patch, .. } => {
-                matches!(patch, EtcdPatchBy::TagBefore(_) | EtcdPatchBy::TagInStep)
-            }
-            Evidence::CgroupV1 { sign, .. } => sign != CgroupEvidence::Label,
-            Evidence::EtcdImageVolume { .. } => true,
-            _ => false,
-        }
     }
 
     /// Whether this risk is a state that is normal for a short time, and so counts only with `--verify`.
@@ -429,22 +387,6 @@ pub(crate) enum UnplannedUpgrade<'a> {
 }
 
 impl<'a> RiskContext<'a> {
-    /// Whether `--preflight` stops the next control plane upgrade for this risk. An upgrade that is under way is safer to
-    /// finish. Without a plan, no risk has a step, so each may concern that upgrade.
-    pub(super) fn stops_next_upgrade(&self, risk: &Risk) -> bool {
-        let next = self.steps.iter().find(|step| step.kind.moves_apiservers());
-        match risk.preflight_stop() {
-            PreflightStop::Always => true,
-            PreflightStop::Never => false,
-            _ if Apiservers::of(self.inventory).is_some_and(|it| it.lo < it.hi) => false,
-            PreflightStop::AnyUpgrade => true,
-            PreflightStop::OwnUpgrade => match next {
-                Some(step) => risk.steps.contains(&step.number),
-                None => self.unplanned.is_some() && self.target.is_some(),
-            },
-        }
-    }
-
     /// The nodes that are not virtual.
     pub(super) fn non_virtual_nodes(&self) -> impl Iterator<Item = &'a Node> + use<'a> {
         let nodes = self.inventory.nodes.iter();
@@ -623,9 +565,13 @@ impl RiskCollector {
         places.sources.insert(source.url);
     }
 
-    pub(super) fn into_risks(self, key: &'static str) -> impl Iterator<Item = Risk> {
+    pub(super) fn into_risks(self, check: &RiskCheck) -> impl Iterator<Item = Risk> {
         self.0.into_iter().map(move |(evidence, places)| Risk {
-            key,
+            key: check.key,
+            preflight_stop: match check.preflight {
+                PreflightRule::ForAll(stop) => stop,
+                PreflightRule::ByEvidence { stop, .. } => stop(&evidence),
+            },
             evidence,
             pools: Vec::from_iter(places.nodes.values().flatten().cloned().collect::<BTreeSet<_>>()),
             without_pool: places.nodes.values().filter(|pool| pool.is_none()).count(),
@@ -636,7 +582,6 @@ impl RiskCollector {
             is_accepted: false,
             fails_gate: false,
             place: 0,
-            stops_preflight: false,
         })
     }
 }

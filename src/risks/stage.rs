@@ -40,23 +40,22 @@ pub(crate) fn find_risks(checks: &[&RiskCheck], context: &RiskContext<'_>) -> Ve
     for check in checks {
         let mut found = RiskCollector::default();
         (check.find)(context, &mut found);
-        risks.extend(found.into_risks(check.key));
+        risks.extend(found.into_risks(check));
     }
     risks.sort_by_key(|risk| risk.steps.first().copied());
     for (place, risk) in risks.iter_mut().enumerate() {
         risk.place = place;
-        risk.stops_preflight = context.stops_next_upgrade(risk);
     }
     risks
 }
 
-/// Applies the waivers to the risks, and decides which risks fail the gate. Returns all waivers, with the state updated
+/// Applies the waivers to the risks, and with `fail_on_risk` lets the others fail the gate. Returns all waivers, with the state updated
 /// for each that has the key of a risk.
 pub(crate) fn apply_waivers(
     risks: &mut [Risk],
     waivers_applied_to_findings: &Acceptance,
     today: jiff::civil::Date,
-    gate_fails_on_risk: impl Fn(&Risk) -> bool,
+    fail_on_risk: bool,
 ) -> Vec<Accepted> {
     let mut waivers = waivers_applied_to_findings.waivers.clone();
     for accepted in waivers
@@ -76,7 +75,7 @@ pub(crate) fn apply_waivers(
             .filter(|node| !is_whole && !nodes.contains(*node));
         risk.open_nodes = open.cloned().collect();
         let is_accepted = is_whole || !risk.nodes.is_empty() && risk.open_nodes.is_empty();
-        (risk.is_accepted, risk.fails_gate) = (is_accepted, gate_fails_on_risk(risk) && !is_accepted);
+        (risk.is_accepted, risk.fails_gate) = (is_accepted, fail_on_risk && !is_accepted);
     }
     matching.write_matches_into_waivers();
     waivers

@@ -7,11 +7,11 @@ use crate::report::{Report, TargetAsked};
 /// The upgrade targets that the user can choose: `None` for no target, then each minor version in ascending order.
 pub(super) fn target_choices_including_none(report: &Report) -> Vec<Option<Minor>> {
     let plane = &report.control_plane;
-    let (first, furthest) = match (plane.oldest, plane.newest) {
+    let (first, furthest) = match plane.newest {
         // While the apiservers differ, the newest minor is a target too: it completes the running upgrade.
-        (Some(oldest), Some(newest)) if oldest < newest => (newest, newest.newer_by(FURTHEST_TARGET)),
-        (_, Some(newest)) => (newest.next(), newest.newer_by(FURTHEST_TARGET)),
-        _ => {
+        Some(newest) if plane.is_upgrade_under_way() => (newest, newest.newer_by(FURTHEST_TARGET)),
+        Some(newest) => (newest.next(), newest.newer_by(FURTHEST_TARGET)),
+        None => {
             let kubelets = report.nodes.iter().filter_map(|node| node.kubelet.minor);
             let newest = kubelets.max().unwrap_or(OLDEST_TARGET);
             (newest.max(OLDEST_TARGET), newest.newer_by(FURTHEST_TARGET))

@@ -17,6 +17,7 @@ mod packaging;
 mod plan;
 mod plans;
 mod policy;
+mod preflight;
 mod readme;
 mod render;
 mod runbook;

@@ -323,7 +323,7 @@ fn write_before_you_start(
     }
     write_nodes_missing_from_rollout(judgement, out)?;
     for risk in risks {
-        steps::write_risk(risk, (advice, None), access, out)?;
+        steps::write_risk(risk, (judgement, None), access, out)?;
     }
     for own in unchecked {
         write_checkbox(

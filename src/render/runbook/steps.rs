@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use super::lines::{
     self, NAMES, capitalized, escape_sentence_for_markdown, markdown_link, write_checkbox, write_paragraph,
 };
-use crate::advice::{Advice, ClusterAccess, Part, PoolMove, StepAdvice, Subject, Task};
+use crate::advice::{ClusterAccess, Part, PoolMove, StepAdvice, Subject, Task};
 use crate::inventory::component::Component;
 use crate::plan::steps::{Direction, GoingBack, Plan, Reason, Step, StepKind, StepNote};
 use crate::platforms::TaskPurpose;
@@ -55,7 +55,7 @@ pub(super) fn write_steps(
         let risks = || judgement.risks_at(step.number);
         let mut apart =
             risks().filter(|own| !advice.tasks().iter().any(|task| task_remedies_risk(task, own)));
-        apart.try_for_each(|own| write_risk(own, (all, Some(advice)), access, out))?;
+        apart.try_for_each(|own| write_risk(own, (judgement, Some(advice)), access, out))?;
         let mut linked_last = "";
         for task in advice.tasks() {
             let of_task = || risks().filter(|own| task_remedies_risk(task, own));
@@ -68,8 +68,9 @@ pub(super) fn write_steps(
             } else {
                 remedied.join(". ")
             };
-            let stop = of_task()
-                .find_map(|own| sentences::preflight::note_if_risk_fails_preflight(own, all, Some(advice)));
+            let stop = of_task().find_map(|own| {
+                sentences::preflight::note_if_risk_fails_preflight(own, judgement, Some(advice))
+            });
             parts.extend(stop.map(|note| Part::Instruction(vec![escape_sentence_for_markdown(&note)])));
             if std::mem::replace(&mut linked_last, task.source()) == task.source() {
                 write_checkbox(&title, out)?;
@@ -130,7 +131,7 @@ fn risk_title(risk: &Risk) -> String {
 /// Writes the checkbox of a risk, with its remedy and the command that verifies it.
 pub(super) fn write_risk(
     risk: &Risk,
-    (advice, step): (&Advice, Option<&StepAdvice>),
+    (judgement, step): (&Judgement, Option<&StepAdvice>),
     access: &ClusterAccess,
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -145,7 +146,7 @@ pub(super) fn write_risk(
         &escape_sentence_for_markdown(&sentences::risk::remediation(risk)),
         out,
     )?;
-    if let Some(stop) = sentences::preflight::note_if_risk_fails_preflight(risk, advice, step) {
+    if let Some(stop) = sentences::preflight::note_if_risk_fails_preflight(risk, judgement, step) {
         lines::write_wrapped("  ", "  ", &escape_sentence_for_markdown(&stop), out)?;
     }
     let verify = sentences::risk::command_to_verify_risk(risk, &access.kubectl_connection_flags());

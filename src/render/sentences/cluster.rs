@@ -58,7 +58,7 @@ pub(in crate::render) fn cluster_summary_without_dump_age(report: &Report) -> Ve
     let (source, control_plane) = (&report.source, &report.control_plane);
     let platform = report.platform.as_ref().map(|found| found.platform);
     let version = match (control_plane.oldest, control_plane.newest) {
-        (Some(oldest), Some(newest)) if oldest < newest => {
+        (Some(oldest), Some(newest)) if control_plane.is_upgrade_under_way() => {
             Some(format!("{oldest}–{newest}, upgrade under way"))
         }
         (_, Some(minor)) => {

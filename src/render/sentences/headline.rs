@@ -187,7 +187,7 @@ fn last_minor_before_blocker(report: &Report) -> Option<Minor> {
 /// and that version.
 pub(super) fn column_index_and_minor_of_next_upgrade(report: &Report) -> Option<(usize, Minor)> {
     let newest = report.control_plane.newest?;
-    let is_under_way = report.control_plane.oldest < Some(newest);
+    let is_under_way = report.control_plane.is_upgrade_under_way();
     let mut columns = report.columns.iter().copied().enumerate();
     columns.find(|(_, minor)| *minor > newest || (is_under_way && *minor == newest))
 }

@@ -65,7 +65,7 @@ pub(in crate::render) fn note_on_limits_of_drain_check(report: &Judgement) -> Op
 pub(crate) fn what_decided_gate_text(report: &Judgement) -> Option<String> {
     let skip = report
         .path_if_gate_fails_on_skipped_minors()
-        .filter(|_| !report.asks_preflight)
+        .filter(|_| !report.preflight.is_asked)
         .and_then(|path| path.minors.first())
         .map(|first| format!("a skipped minor version with --fail-on-skip; {first} must come first"));
     let drains = (report.skipped_checks_failing_gate().next())
@@ -109,7 +109,7 @@ fn gate_clause_for_waivers_or_flags(report: &Judgement) -> Option<GateClause> {
     let risks = report.risks().iter().filter(|risk| risk.fails_gate()).count();
     if failing.is_empty() && risks > 0 {
         let line = GateClause::GateFails(format!("{} with --fail-on-risk", count_with_noun(risks, "risk")));
-        return (!report.asks_preflight).then_some(line);
+        return (!report.preflight.is_asked).then_some(line);
     }
     if failing.is_empty() {
         let is_incomplete = report

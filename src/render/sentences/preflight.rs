@@ -19,15 +19,16 @@ use super::progress::target_already_runs_phrase;
 use super::risk;
 use super::verdict::{assumed, excluded_nodes_text};
 use super::waivers::lines_of_waivers_in_force;
-use crate::advice::{Advice, OldKubelets, StepAdvice};
+use crate::advice::StepAdvice;
 use crate::hints::Choice;
-use crate::inventory::gap::{Capability, Gap};
+use crate::inventory::gap::Gap;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Reason, Step, StepKind};
 use crate::report::{
-    FindingRow, GateFailureCause, Judgement, PreflightAnswer, Severity, UpgradeOutcome, Verdict,
+    FindingRow, Judgement, PreflightAnswer, Refusal, Severity, Stop, StopCause, UpgradeOutcome, Verdict,
+    WayOn,
 };
-use crate::risks::{PreflightStop, Risk};
+use crate::risks::{Risk, Unchecked};
 
 /// How many risks of each kind the first line of a failed `--preflight` names.
 const NAMED_RISKS: usize = 2;
@@ -59,7 +60,7 @@ fn clauses_for_passed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
     let state = match &report.target {
         _ if control_plane_runs_target(report) => Some(target_already_runs_phrase(report)),
         Some(target) if report.verdict == Verdict::Ready => Some(match report.steps_before_first_upgrade() {
-            Some(([_, ..], _)) if report.is_upgrade_under_way() => {
+            Some(([_, ..], _)) if report.control_plane.is_upgrade_under_way() => {
                 "finish the upgrade that is under way".to_owned()
             }
             Some(([first, ..], _)) => format!("the step for {} may wait", what_step_upgrades(first, pools)),
@@ -91,45 +92,46 @@ fn clauses_for_passed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
     clauses.chain(out_of_policy_today_clause(report, pools)).collect()
 }
 
-/// The reasons why `--preflight` answers STOP, by kind.
+/// The causes of STOP by kind, because the words for each kind stand together.
 #[derive(Default)]
-struct PreflightFailureCauses<'a> {
-    /// The risks that always fail `--preflight`, because they show an unhealthy control plane.
+struct StopsByKind<'a> {
     unhealthy: Vec<&'a Risk>,
-    /// The findings that fail `--preflight`, except the one that the target skips a minor version.
-    findings: Vec<&'a FindingRow>,
-    /// A step that the plan has before the control plane upgrade, although no blocker says so.
-    step_first: Option<&'a Step>,
-    refused: Option<&'a OldKubelets>,
-    /// The risks for which the upgrade is known to fail or do harm.
     stopping_risks: Vec<&'a Risk>,
+    refused: Option<&'a Refusal>,
+    skipped: Option<Minor>,
+    findings: Vec<&'a FindingRow>,
+    step_first: Option<(&'a Step, bool, Option<WayOn>)>,
     gaps: Vec<&'a Gap>,
-    /// The risks that fail `--preflight` only with `--fail-on-risk`.
+    lacks_data: bool,
     other_risks: Vec<&'a Risk>,
+    drains: Option<&'a Unchecked>,
+    /// The nodes of each waiver to print, by its key.
+    waivers: BTreeMap<&'a str, BTreeSet<&'a String>>,
 }
 
-impl<'a> PreflightFailureCauses<'a> {
+impl<'a> StopsByKind<'a> {
     fn of(report: &'a Judgement) -> Self {
-        let mut causes = Self::default();
-        for cause in report.gate_failure_causes() {
+        let mut all = Self::default();
+        for Stop { cause, nodes, way_on } in report.stops() {
+            all.lacks_data |= way_on == Some(WayOn::AllowIncomplete);
             match cause {
-                GateFailureCause::Risk(own) if own.preflight_stop() == PreflightStop::Always => {
-                    causes.unhealthy.push(own);
+                StopCause::Unhealthy(own) => all.unhealthy.push(own),
+                StopCause::Risk(own) => {
+                    all.stopping_risks.push(own);
+                    if way_on == Some(WayOn::PrintedWaiver) {
+                        all.waivers.entry(own.key()).or_default().extend(nodes);
+                    }
                 }
-                GateFailureCause::Risk(own) if own.stops_preflight => causes.stopping_risks.push(own),
-                GateFailureCause::Refused(old) => causes.refused = Some(old),
-                GateFailureCause::Risk(own) => causes.other_risks.push(own),
-                GateFailureCause::Finding(own)
-                    if report.path_if_finding_fails_on_skipped_minors(own).is_none() =>
-                {
-                    causes.findings.push(own);
-                }
-                GateFailureCause::StepFirst(step) => causes.step_first = Some(step),
-                GateFailureCause::Gap(own) => causes.gaps.push(own),
-                _ => {}
+                StopCause::Refused(own) => all.refused = Some(own),
+                StopCause::SkippedMinor(minor) => all.skipped = Some(minor),
+                StopCause::Finding(own) => all.findings.push(own),
+                StopCause::EarlierStep { step, may_stay } => all.step_first = Some((step, may_stay, way_on)),
+                StopCause::MissingData(gap) | StopCause::RefusedTarget(gap) => all.gaps.push(gap),
+                StopCause::OtherRisk(own) => all.other_risks.push(own),
+                StopCause::UncheckedDrains(own) => all.drains = all.drains.or(Some(own)),
             }
         }
-        causes
+        all
     }
 
     fn has_blocker_finding(&self) -> bool {
@@ -137,18 +139,8 @@ impl<'a> PreflightFailureCauses<'a> {
     }
 }
 
-/// The minor version that the control plane must reach before the target, if `--preflight` fails because the target skips
-/// it.
-fn first_skipped_minor(report: &Judgement) -> Option<Minor> {
-    report
-        .path_if_gate_fails_on_skipped_minors()?
-        .minors
-        .first()
-        .copied()
-}
-
 fn clauses_for_failed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Vec<HeadlineClause> {
-    let causes = PreflightFailureCauses::of(report);
+    let causes = StopsByKind::of(report);
     let of_risks = |risks: &[&Risk]| -> Vec<HeadlineClause> {
         let clause = |own: &&Risk| {
             if own.is_control_plane_down() {
@@ -162,8 +154,11 @@ fn clauses_for_failed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
     let mut clauses = of_risks(&causes.unhealthy);
     clauses.extend(of_risks(&causes.stopping_risks));
     clauses.extend(causes.refused.map(|old| refusal_text(old).into()));
-    let skip = first_skipped_minor(report);
-    clauses.extend(skip.map(|first| format!("{first} must come first, and may not be skipped").into()));
+    clauses.extend(
+        causes
+            .skipped
+            .map(|first| format!("{first} must come first, and may not be skipped").into()),
+    );
     match causes.findings.first() {
         Some(_) if causes.has_blocker_finding() && report.target.is_some() => {
             clauses.extend(clauses_explaining_blocked_verdict(report, pools));
@@ -175,15 +170,20 @@ fn clauses_for_failed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
         }
         None => {}
     }
-    let step_first = causes.step_first.map(|step| what_must_come_first(report, step));
+    let step_first = causes
+        .step_first
+        .map(|(step, ..)| what_must_come_first(report, step));
     clauses.extend(step_first.map(|who| format!("upgrade {who} first").into()));
     if let Some(first) = causes.gaps.first() {
         let main = missing_data_named_in_headline(report).filter(|gap| causes.gaps.contains(gap));
         clauses.push(why_gap_leaves_verdict_unknown(main.unwrap_or(first), report).into());
     }
     clauses.extend(of_risks(&causes.other_risks));
-    let unchecked = report.skipped_checks_failing_gate().next();
-    clauses.extend(unchecked.map(|it| risk::what_was_not_checked_and_why(it).into()));
+    clauses.extend(
+        causes
+            .drains
+            .map(|it| risk::what_was_not_checked_and_why(it).into()),
+    );
     clauses
 }
 
@@ -195,8 +195,9 @@ pub(in crate::render) fn notes_for_passed_preflight(report: &Judgement) -> Vec<S
         .map_or(&[][..], |plan| &plan.steps);
     let upgrade = steps.iter().rfind(|step| step.kind.moves_apiservers());
     let upgrade = upgrade.map_or(0, |step| step.number);
-    let is_due =
-        |own: &&Risk| own.stops_preflight || own.steps().first().is_none_or(|&first| first <= upgrade);
+    let is_due = |own: &&Risk| {
+        report.stops_next_upgrade(own) || own.steps().first().is_none_or(|&first| first <= upgrade)
+    };
     let (due, later): (Vec<&Risk>, Vec<&Risk>) = report.risks().iter().partition(is_due);
     let risks = due
         .into_iter()
@@ -240,11 +241,11 @@ pub(super) fn what_must_come_first(report: &Judgement, step: &Step) -> String {
 
 /// The line after STOP that says what the upgrade does to all that this step should have moved, and the one that says how to
 /// go on without the step, if the policy allows that.
-fn advice_on_leaving_step_out(report: &Judgement, step: &Step) -> (String, Option<String>) {
-    let is_optional = |node: &&String| report.plan_facts.may_stay.binary_search(node).is_ok();
-    let open = report.nodes_without_excuse(step);
-    let may_stay = matches!(step.reason, Reason::FinishNodes { .. })
-        || step.kind == StepKind::Kubelets && !open.is_empty() && open.iter().all(is_optional);
+fn advice_on_leaving_step_out(
+    report: &Judgement,
+    (step, may_stay, way_on): &(&Step, bool, Option<WayOn>),
+) -> (String, Option<String>) {
+    let may_stay = *may_stay;
     let loses = report.platform_spec().habits.lagging_workers;
     let left = match (&step.reason, loses.filter(|_| step.kind == StepKind::Kubelets)) {
         (_, Some(loses)) if may_stay => where_lagging_nodes_are_left(loses),
@@ -257,7 +258,7 @@ fn advice_on_leaving_step_out(report: &Judgement, step: &Step) -> (String, Optio
         _ => "further behind than the plan expects",
     };
     let fewest = Choice::FinishNodes(false);
-    let way_out = (may_stay && !report.choices.has(fewest)).then(|| {
+    let way_out = (*way_on == Some(WayOn::FewestNodeUpgrades)).then(|| {
         format!(
             "The policy does not require them. To go on without them: {}",
             report.choices.hint(fewest)
@@ -277,7 +278,7 @@ fn advice_to_waive_risk(found_risk: &Risk) -> String {
 }
 
 /// Why kubeadm refuses the upgrade.
-pub(super) fn refusal_text(old: &OldKubelets) -> String {
+pub(super) fn refusal_text(old: &Refusal) -> String {
     format!(
         "kubeadm refuses it while a kubelet is older than {}: {}",
         old.oldest_accepted,
@@ -289,46 +290,36 @@ pub(super) fn refusal_text(old: &OldKubelets) -> String {
 /// no check stops for it. `step` is the one in which the risk stands.
 pub(in crate::render) fn note_if_risk_fails_preflight(
     found_risk: &Risk,
-    advice: &Advice,
+    report: &Judgement,
     step: Option<&StepAdvice>,
 ) -> Option<String> {
-    let stop = found_risk.preflight_stop();
-    let is_checked = match stop {
-        PreflightStop::Always | PreflightStop::AnyUpgrade => advice.has_preflight_check,
-        PreflightStop::OwnUpgrade => step.is_some_and(|it| it.has_preflight_check),
-        PreflightStop::Never => false,
-    };
-    let waiver = if stop == PreflightStop::Always {
-        format!(" {}", advice_to_waive_risk(found_risk))
-    } else if found_risk.has_traceless_remedy() {
-        " A remedy that the cluster does not show needs the waiver that STOP prints. Save it in a file, and print the \
+    let waiver = match WayOn::of_stopping_risk(found_risk) {
+        Some(WayOn::Waiver) => format!(" {}", advice_to_waive_risk(found_risk)),
+        Some(WayOn::PrintedWaiver) => {
+            " A remedy that the cluster does not show needs the waiver that STOP prints. Save it in a file, and print the \
          runbook again with --accept FILE."
-            .to_owned()
-    } else {
-        String::new()
+                .to_owned()
+        }
+        _ => String::new(),
     };
-    (is_checked && !found_risk.is_accepted())
+    (report.stops_check_in_runbook(found_risk, step))
         .then(|| format!("The preflight check stops for this risk.{waiver}"))
 }
 
-/// The lines after STOP for these risks of the upgrade: their remedy comes first, and those whose remedy may leave no trace
-/// get a waiver to paste.
-fn advice_on_stopping_risks(report: &Judgement, risks: &[&Risk]) -> Vec<String> {
+/// The lines after STOP for the risks of the upgrade: their remedy comes first, and then the waivers to paste.
+fn advice_on_stopping_risks(report: &Judgement, causes: &StopsByKind<'_>) -> Vec<String> {
     let mut lines = Vec::from_iter(
-        (!risks.is_empty()).then(|| "Remove the risk first. Add --details to see how.".to_owned()),
+        (!causes.stopping_risks.is_empty())
+            .then(|| "Remove the risk first. Add --details to see how.".to_owned()),
     );
-    let mut waivers: BTreeMap<&str, BTreeSet<&String>> = BTreeMap::new();
-    for own in risks.iter().filter(|it| it.has_traceless_remedy()) {
-        waivers.entry(own.key()).or_default().extend(&own.open_nodes);
-    }
-    if let Some(until) = report.waiver_date.filter(|_| !waivers.is_empty()) {
+    if let Some(until) = report.preflight.waiver_date {
         lines.push(
             "If the cluster does not show your remedy, save this in a file, and add --accept FILE:"
                 .to_owned(),
         );
-        lines.extend(waivers.into_iter().map(|(key, nodes)| {
+        lines.extend(causes.waivers.iter().map(|(key, nodes)| {
             let quoted: Vec<String> = nodes
-                .into_iter()
+                .iter()
                 .map(|it| serde_json::Value::from(it.as_str()).to_string())
                 .collect();
             let nodes = (!quoted.is_empty()).then(|| format!("nodes: [{}], ", quoted.join(", ")));
@@ -344,10 +335,11 @@ pub(in crate::render) fn advice_for_failed_preflight(report: &Judgement) -> Vec<
     if report.preflight_answer() != Some(PreflightAnswer::Stop) {
         return Vec::new();
     }
-    let causes = PreflightFailureCauses::of(report);
+    let causes = StopsByKind::of(report);
     let mut lines = vec!["Do not start the upgrade.".to_owned()];
     let (loss, way_out) = causes
         .step_first
+        .as_ref()
         .map(|step| advice_on_leaving_step_out(report, step))
         .unzip();
     lines.extend(loss);
@@ -375,25 +367,23 @@ pub(in crate::render) fn advice_for_failed_preflight(report: &Judgement) -> Vec<
     if causes.findings.iter().any(|finding| finding.steps.is_empty()) {
         lines.push("Fix the findings that no step resolves. Add --details to see how.".to_owned());
     }
-    let (of_target, of_data): (Vec<&Gap>, Vec<&Gap>) =
-        (causes.gaps.iter()).partition(|gap| gap.capability() == Capability::Target);
-    if !of_data.is_empty() || report.skipped_checks_failing_gate().next().is_some() {
+    if causes.lacks_data {
         lines.push(
             "Make the missing data readable. If you have checked it yourself, add --allow-incomplete."
                 .to_owned(),
         );
-    } else if !of_target.is_empty() {
+    } else if !causes.gaps.is_empty() {
         lines.push("Correct the version in --target.".to_owned());
     }
     if !causes.other_risks.is_empty() {
         lines.push("Remove the risks, or accept them with a waiver. Add --details to see how.".to_owned());
     }
-    lines.extend(advice_on_stopping_risks(report, &causes.stopping_risks));
+    lines.extend(advice_on_stopping_risks(report, &causes));
     lines
 }
 
 /// The lines after STOP that say which steps of the plan must come before this upgrade, in the order of the plan.
-fn advice_on_steps_to_do_first(report: &Judgement, causes: &PreflightFailureCauses<'_>) -> Vec<String> {
+fn advice_on_steps_to_do_first(report: &Judgement, causes: &StopsByKind<'_>) -> Vec<String> {
     let upgrade = report
         .steps_before_first_upgrade()
         .map(|(_, upgrade)| upgrade.number);
@@ -403,7 +393,7 @@ fn advice_on_steps_to_do_first(report: &Judgement, causes: &PreflightFailureCaus
     let earlier_steps = has_earlier_steps.then(|| {
         "First do the steps that the plan has before the control plane. Add -o runbook for their commands.".to_owned()
     });
-    let upgrade_itself = match first_skipped_minor(report) {
+    let upgrade_itself = match causes.skipped {
         Some(minor) if has_earlier_steps => Some(format!("Then upgrade the control plane to {minor}; check that with --target {minor}.")),
         Some(minor) => Some(format!("Upgrade the control plane to {minor} first; check that with --target {minor}.")),
         None => (!fixing_steps().all(is_before_upgrade)).then(|| {

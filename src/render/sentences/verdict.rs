@@ -179,10 +179,10 @@ pub(crate) fn exit_code_explanation(report: &Judgement) -> String {
         (gate.allow_incomplete, " --allow-incomplete"),
         (report.gate_fails_by_fail_on_risk_flag(), " --fail-on-risk"),
         (
-            report.path_if_gate_fails_on_skipped_minors().is_some() && !report.asks_preflight,
+            report.path_if_gate_fails_on_skipped_minors().is_some() && !report.preflight.is_asked,
             " --fail-on-skip",
         ),
-        (report.asks_preflight, " --preflight"),
+        (report.preflight.is_asked, " --preflight"),
     ];
     let switches: String = switches.iter().filter(|it| it.0).map(|it| it.1).collect();
     format!("exit code {} (--fail-on {threshold}{switches})", gate.exit_code)

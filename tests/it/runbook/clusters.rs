@@ -9,27 +9,27 @@ use crate::support::objects::{self, Object};
 #[derive(Clone)]
 pub(crate) struct Cluster {
     pub(crate) server: String,
-    pub(super) nodes: Vec<Node>,
+    pub(crate) nodes: Vec<Node>,
     /// The name and the image of a kube-proxy DaemonSet with a pod on every node.
-    pub(super) kube_proxy: Option<(String, String)>,
+    pub(crate) kube_proxy: Option<(String, String)>,
     /// Whether the control-plane nodes have the static pods of kubeadm.
     is_kubeadm: bool,
     has_static_pods: bool,
     apiserver_argument: Option<&'static str>,
     /// Those of these pods that run another version than the server: component, node and version.
-    pub(super) differing: Vec<[&'static str; 3]>,
+    pub(crate) differing: Vec<[&'static str; 3]>,
 }
 
 #[derive(Clone)]
-pub(super) struct Node {
-    pub(super) name: String,
-    pub(super) version: String,
-    pub(super) json: Value,
+pub(crate) struct Node {
+    pub(crate) name: String,
+    pub(crate) version: String,
+    pub(crate) json: Value,
 }
 
 const CONTROL_PLANE: &str = "node-role.kubernetes.io/control-plane";
 
-pub(super) fn node(name: &str, version: &str) -> Node {
+pub(crate) fn node(name: &str, version: &str) -> Node {
     Node {
         name: name.to_owned(),
         version: version.to_owned(),
@@ -41,57 +41,57 @@ pub(super) fn node(name: &str, version: &str) -> Node {
 }
 
 /// `NAME-1` and so on, with the label `key=NAME`.
-pub(super) fn pool(key: &str, name: &str, size: usize, version: &str) -> Vec<Node> {
+pub(crate) fn pool(key: &str, name: &str, size: usize, version: &str) -> Vec<Node> {
     (1..=size)
         .map(|it| node(&format!("{name}-{it}"), version).label(key, name))
         .collect()
 }
 
 impl Node {
-    pub(super) fn label(mut self, key: &str, value: &str) -> Self {
+    pub(crate) fn label(mut self, key: &str, value: &str) -> Self {
         self.json["metadata"]["labels"][key] = value.into();
         self
     }
 
-    pub(super) fn annotation(mut self, key: &str, value: &str) -> Self {
+    pub(crate) fn annotation(mut self, key: &str, value: &str) -> Self {
         self.json["metadata"]["annotations"][key] = value.into();
         self
     }
 
-    pub(super) fn control_plane(self) -> Self {
+    pub(crate) fn control_plane(self) -> Self {
         self.label(CONTROL_PLANE, "")
     }
 
-    pub(super) fn system(mut self, os_image: &str) -> Self {
+    pub(crate) fn system(mut self, os_image: &str) -> Self {
         self.json["status"]["nodeInfo"]["osImage"] = os_image.into();
         self
     }
 
-    pub(super) fn provider(mut self, id: &str) -> Self {
+    pub(crate) fn provider(mut self, id: &str) -> Self {
         self.json["spec"]["providerID"] = id.into();
         self
     }
 
-    pub(super) fn windows(mut self) -> Self {
+    pub(crate) fn windows(mut self) -> Self {
         self.json["status"]["nodeInfo"]["operatingSystem"] = "windows".into();
         self.label("kubernetes.io/os", "windows")
             .system("Windows Server 2025 Datacenter")
     }
 
-    pub(super) fn cordoned(mut self) -> Self {
+    pub(crate) fn cordoned(mut self) -> Self {
         self.json["spec"]["unschedulable"] = true.into();
         self
     }
 
     /// A machine of Cluster API.
-    pub(super) fn owned(self, kind: &str, name: &str) -> Self {
+    pub(crate) fn owned(self, kind: &str, name: &str) -> Self {
         self.annotation("cluster.x-k8s.io/cluster-name", "prod")
             .annotation("cluster.x-k8s.io/owner-kind", kind)
             .annotation("cluster.x-k8s.io/owner-name", name)
     }
 }
 
-pub(super) fn cluster(server: &str, nodes: impl IntoIterator<Item = Node>) -> Cluster {
+pub(crate) fn cluster(server: &str, nodes: impl IntoIterator<Item = Node>) -> Cluster {
     Cluster {
         server: server.to_owned(),
         nodes: nodes.into_iter().collect(),
@@ -104,24 +104,24 @@ pub(super) fn cluster(server: &str, nodes: impl IntoIterator<Item = Node>) -> Cl
 }
 
 impl Cluster {
-    pub(super) fn kubeadm(mut self) -> Self {
+    pub(crate) fn kubeadm(mut self) -> Self {
         self.is_kubeadm = true;
         let image = format!("registry.k8s.io/kube-proxy:{}", self.server);
         self.proxied(&image)
     }
 
     /// The static pods of a control plane, without the annotation of kubeadm.
-    pub(super) fn with_static_pods(mut self) -> Self {
+    pub(crate) fn with_static_pods(mut self) -> Self {
         self.has_static_pods = true;
         self
     }
 
-    pub(super) fn proxied(mut self, image: &str) -> Self {
+    pub(crate) fn proxied(mut self, image: &str) -> Self {
         self.kube_proxy = Some(("kube-proxy".to_owned(), image.to_owned()));
         self
     }
 
-    pub(super) fn with(mut self, nodes: impl IntoIterator<Item = Node>) -> Self {
+    pub(crate) fn with(mut self, nodes: impl IntoIterator<Item = Node>) -> Self {
         self.nodes.extend(nodes);
         self
     }
@@ -166,38 +166,38 @@ impl Cluster {
     }
 
     /// Runs the program with these words on the dump.
-    pub(super) fn run<'a>(&self, words: impl IntoIterator<Item = &'a str>) -> Output {
+    pub(crate) fn run<'a>(&self, words: impl IntoIterator<Item = &'a str>) -> Output {
         run(&self.dump(), &self.server, words)
     }
 
-    pub(super) fn printed(&self, words: &str, format: &str) -> String {
+    pub(crate) fn printed(&self, words: &str, format: &str) -> String {
         let ran = self.run(words.split(' ').chain(["-o", format]));
         std::assert_matches!(ran.status.code(), Some(0 | 2), "{ran:?}");
         String::from_utf8(ran.stdout).unwrap()
     }
 
-    pub(super) fn runbook(&self, words: &str) -> Page {
+    pub(crate) fn runbook(&self, words: &str) -> Page {
         Page(self.printed(words, "runbook"))
     }
 
-    pub(super) fn report(&self, words: &str) -> Value {
+    pub(crate) fn report(&self, words: &str) -> Value {
         serde_json::from_str(&self.printed(words, "json")).unwrap()
     }
 
-    pub(super) fn plan(&self, words: &str) -> Value {
+    pub(crate) fn plan(&self, words: &str) -> Value {
         self.report(words)["plan"].take()
     }
 
-    pub(super) fn first_line(&self, words: &str) -> String {
+    pub(crate) fn first_line(&self, words: &str) -> String {
         self.printed(words, "table").lines().next().unwrap().to_owned()
     }
 }
 
-pub(super) fn run<'a>(dump: &Value, server: &str, words: impl IntoIterator<Item = &'a str>) -> Output {
+pub(crate) fn run<'a>(dump: &Value, server: &str, words: impl IntoIterator<Item = &'a str>) -> Output {
     run_text(&dump.to_string(), server, words)
 }
 
-pub(super) fn run_text<'a>(dump: &str, server: &str, words: impl IntoIterator<Item = &'a str>) -> Output {
+pub(crate) fn run_text<'a>(dump: &str, server: &str, words: impl IntoIterator<Item = &'a str>) -> Output {
     let folder = tempfile::tempdir().unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-skew"));
     command.args(words).args(["-f", "prod.json"]);
@@ -223,7 +223,7 @@ pub(crate) struct Page(pub(crate) String);
 
 impl Page {
     /// The text as Markdown shows it: paragraphs and continued commands are on one line.
-    pub(super) fn joined(&self) -> String {
+    pub(crate) fn joined(&self) -> String {
         self.0
             .replace("\\\n", " ")
             .split_whitespace()
@@ -256,7 +256,7 @@ impl Page {
         self
     }
 
-    pub(super) fn steps(&self) -> Vec<Self> {
+    pub(crate) fn steps(&self) -> Vec<Self> {
         let sections = self
             .0
             .split("\n## ")
@@ -265,7 +265,7 @@ impl Page {
     }
 
     #[track_caller]
-    pub(super) fn step(&self, number: usize) -> Self {
+    pub(crate) fn step(&self, number: usize) -> Self {
         let step = self
             .steps()
             .into_iter()
@@ -274,7 +274,7 @@ impl Page {
     }
 
     /// The code blocks, as a parser of Markdown finds them.
-    pub(super) fn blocks(&self) -> Vec<String> {
+    pub(crate) fn blocks(&self) -> Vec<String> {
         use pulldown_cmark::{Event, Parser, Tag, TagEnd};
         let (mut blocks, mut open) = (Vec::new(), None);
         for event in Parser::new(&self.0) {
@@ -289,10 +289,10 @@ impl Page {
     }
 }
 
-pub(super) const NODE_GROUP: &str = "eks.amazonaws.com/nodegroup";
-pub(super) const KARPENTER: &str = "karpenter.sh/nodepool";
-pub(super) const COMPUTE_TYPE: &str = "eks.amazonaws.com/compute-type";
-pub(super) const EKS: &str = "v1.34.1-eks-113cf36";
+pub(crate) const NODE_GROUP: &str = "eks.amazonaws.com/nodegroup";
+pub(crate) const KARPENTER: &str = "karpenter.sh/nodepool";
+pub(crate) const COMPUTE_TYPE: &str = "eks.amazonaws.com/compute-type";
+pub(crate) const EKS: &str = "v1.34.1-eks-113cf36";
 
 /// A cluster at 1.34 of the platform with this name.
 pub(crate) fn of(platform: &str) -> Cluster {
@@ -451,7 +451,7 @@ pub(crate) const PROGRAMS: &[&str] = &[
 ];
 
 /// The runbooks of every platform for one minor, for three, for a patch of either kind, and for a rollback, each with a name.
-pub(super) fn all_runbooks() -> &'static [(String, Page)] {
+pub(crate) fn all_runbooks() -> &'static [(String, Page)] {
     static ALL: std::sync::LazyLock<Vec<(String, Page)>> = std::sync::LazyLock::new(|| {
         let questions = [
             "--target 1.35 --finish-nodes",

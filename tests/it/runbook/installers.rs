@@ -8,11 +8,11 @@ use super::world::{Unit, World};
 use crate::cli::command::skew;
 
 impl World {
-    pub(super) fn page(&self, words: &str) -> Page {
+    pub(crate) fn page(&self, words: &str) -> Page {
         Page(self.ask(&format!("{words} -o runbook")))
     }
 
-    pub(super) fn changed(mut self, is_such: impl Fn(&Unit) -> bool, change: impl Fn(&mut Unit)) -> Self {
+    pub(crate) fn changed(mut self, is_such: impl Fn(&Unit) -> bool, change: impl Fn(&mut Unit)) -> Self {
         self.0.iter_mut().filter(|it| is_such(it)).for_each(change);
         self
     }
@@ -28,7 +28,7 @@ impl World {
     }
 
     /// Its runbook, and those of the two files that `save` writes.
-    pub(super) fn pages_when_saved(&self, words: &str) -> [Page; 3] {
+    pub(crate) fn pages_when_saved(&self, words: &str) -> [Page; 3] {
         let server = self.0.last().unwrap().json.as_str().unwrap();
         let words = format!("{words} -o runbook");
         let of_file = |save| {
@@ -42,12 +42,12 @@ impl World {
         ]
     }
 
-    pub(super) fn passes(&self, words: &str) -> bool {
+    pub(crate) fn passes(&self, words: &str) -> bool {
         self.run(words.split(' ')).status.success()
     }
 }
 
-pub(super) fn kubelet(node: &str) -> impl Fn(&Unit) -> bool {
+pub(crate) fn kubelet(node: &str) -> impl Fn(&Unit) -> bool {
     move |it| it.component == "kubelet" && it.node == node
 }
 

@@ -14,7 +14,7 @@ use super::world::{World, release, stock_file};
 use crate::support::random;
 
 /// The file, its platform, and the risks that its defaults earn on the way to the second next minor.
-pub(super) const STOCK: [(&str, &str, &[&str]); 19] = [
+pub(crate) const STOCK: [(&str, &str, &[&str]); 19] = [
     ("aks", "aks", &[]),
     ("cluster-api-aws", "cluster-api", &[]),
     ("eks", "eks", &[]),

@@ -34,7 +34,7 @@ fn commands(page: &Page, is_such: fn(&str) -> bool) -> Vec<Vec<String>> {
 }
 
 /// The arguments of the gates of a page.
-pub(super) fn gates(page: &Page) -> Vec<Vec<String>> {
+pub(crate) fn gates(page: &Page) -> Vec<Vec<String>> {
     commands(page, is_gate)
 }
 

@@ -12,13 +12,13 @@ use super::clusters::{Node, of, run};
 use crate::support::{objects, random};
 
 /// A minor, a patch and a build; 0 for what a text lacks.
-pub(super) type Release = (u64, u64, u64);
+pub(crate) type Release = (u64, u64, u64);
 
 /// The patch that a step installs unless the target names one. It is above those of the clusters.
 const LATEST: u64 = 4;
 
-pub(super) const CLOUD: &str = "cloud-controller-manager";
-pub(super) const WINDOWS_PROXY: &str = "kube-proxy-windows";
+pub(crate) const CLOUD: &str = "cloud-controller-manager";
+pub(crate) const WINDOWS_PROXY: &str = "kube-proxy-windows";
 /// An object that no step changes.
 const OTHER: &str = "other";
 const COMPONENTS: [&str; 5] = [
@@ -29,22 +29,22 @@ const COMPONENTS: [&str; 5] = [
     CLOUD,
 ];
 
-pub(super) fn stock_file(name: &str) -> String {
+pub(crate) fn stock_file(name: &str) -> String {
     format!("{}/tests/stock/{name}.json", env!("CARGO_MANIFEST_DIR"))
 }
 
 /// Something with a version: a kubelet, a pod, or the answer of `/version`.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Unit {
-    pub(super) component: String,
-    pub(super) node: String,
-    pub(super) release: Release,
+pub(crate) struct Unit {
+    pub(crate) component: String,
+    pub(crate) node: String,
+    pub(crate) release: Release,
     /// Its object; for `/version` the text.
-    pub(super) json: Value,
+    pub(crate) json: Value,
 }
 
 #[derive(Clone)]
-pub(super) struct World(pub(super) Vec<Unit>);
+pub(crate) struct World(pub(crate) Vec<Unit>);
 
 fn form(text: &str) -> Option<&'static str> {
     ["-gke.", "+rke2r", "+k3s"]
@@ -52,7 +52,7 @@ fn form(text: &str) -> Option<&'static str> {
         .find(|it| text.contains(it))
 }
 
-pub(super) fn release(text: &str) -> Release {
+pub(crate) fn release(text: &str) -> Release {
     let (_, rest) = text.split_once("1.").unwrap();
     let mut numbers = rest
         .split(|c: char| !c.is_ascii_digit())
@@ -67,7 +67,7 @@ fn spelt((minor, patch, build): Release, like: &str) -> String {
     format!("v1.{minor}.{patch}{}", build.unwrap_or_default())
 }
 
-pub(super) fn names(list: &Value) -> Vec<&str> {
+pub(crate) fn names(list: &Value) -> Vec<&str> {
     list.as_array()
         .into_iter()
         .flatten()
@@ -90,7 +90,7 @@ impl Unit {
         unit
     }
 
-    pub(super) fn text(&mut self) -> &mut Value {
+    pub(crate) fn text(&mut self) -> &mut Value {
         let path = match self.component.as_str() {
             "kubelet" => "/status/nodeInfo/kubeletVersion",
             "server" => "",
@@ -101,7 +101,7 @@ impl Unit {
         self.json.pointer_mut(path).unwrap()
     }
 
-    pub(super) fn set(&mut self, to: Release) {
+    pub(crate) fn set(&mut self, to: Release) {
         let like = self.text().to_string();
         // An operator of OpenShift writes no `v`.
         let spelt = |release| spelt(release, &like)[1..].to_owned();
@@ -110,31 +110,31 @@ impl Unit {
         self.release = to;
     }
 
-    pub(super) fn crash(&mut self) {
+    pub(crate) fn crash(&mut self) {
         let state = json!({"waiting": {"reason": "CrashLoopBackOff"}});
         self.json["status"]["containerStatuses"] =
             json!([{"name": self.component, "ready": false, "restartCount": 4, "state": state}]);
     }
 
     /// The name of the DaemonSet of a pod.
-    pub(super) fn owner(&self) -> Option<&str> {
+    pub(crate) fn owner(&self) -> Option<&str> {
         self.json["metadata"]["ownerReferences"][0]["name"].as_str()
     }
 
     /// Whether it is a kubelet, or a static kube-proxy.
-    pub(super) fn is_of_node(&self) -> bool {
+    pub(crate) fn is_of_node(&self) -> bool {
         let is_static = self.json["metadata"]["ownerReferences"][0]["kind"] == "Node";
         self.component == "kubelet" || self.component == "kube-proxy" && is_static
     }
 
-    pub(super) fn is_server(&self) -> bool {
+    pub(crate) fn is_server(&self) -> bool {
         self.json["metadata"]["labels"]["node-role.kubernetes.io/control-plane"].is_string()
     }
 }
 
 impl World {
     /// One worker for each of `lags`, which is behind by so many minors and patches.
-    pub(super) fn of(platform: &str, lags: &[(u64, u64)]) -> Self {
+    pub(crate) fn of(platform: &str, lags: &[(u64, u64)]) -> Self {
         let cluster = if platform == "talos" {
             of(platform).with_static_pods()
         } else {
@@ -169,7 +169,7 @@ impl World {
     }
 
     /// A healthy cluster as its installer builds it, from `tests/stock`.
-    pub(super) fn stock(name: &str) -> Self {
+    pub(crate) fn stock(name: &str) -> Self {
         let text = std::fs::read_to_string(stock_file(name)).unwrap();
         let mut documents = serde_json::Deserializer::from_str(&text).into_iter::<Value>();
         let [list, version] = [(); 2].map(|()| documents.next().unwrap().unwrap());
@@ -193,7 +193,7 @@ impl World {
         Self(objects.chain([server]).map(Unit::of).collect())
     }
 
-    pub(super) fn with_pod(mut self, pod: objects::Object, release: Release) -> Self {
+    pub(crate) fn with_pod(mut self, pod: objects::Object, release: Release) -> Self {
         let text = |value: &Value| value.as_str().unwrap().to_owned();
         let unit = Unit {
             component: text(&pod.json["spec"]["containers"][0]["name"]),
@@ -210,7 +210,7 @@ impl World {
     }
 
     /// The same with a cloud-controller-manager of this image and minor.
-    pub(super) fn with_manager(self, image: &str, minor: u64) -> Self {
+    pub(crate) fn with_manager(self, image: &str, minor: u64) -> Self {
         let (node, image) = (
             &self.kubelets().next().unwrap().node,
             format!("{image}:v1.{minor}.1"),
@@ -220,7 +220,7 @@ impl World {
     }
 
     /// The same with Windows on the last worker, whose kube-proxy then has a DaemonSet of its own.
-    pub(super) fn with_windows(mut self) -> Self {
+    pub(crate) fn with_windows(mut self) -> Self {
         let node = self.last_worker().to_owned();
         self.0
             .retain(|it| it.node != node || it.component != "kube-proxy");
@@ -231,11 +231,11 @@ impl World {
         self.with_pod(pod, (34, 1, 0))
     }
 
-    pub(super) fn last_worker(&self) -> &str {
+    pub(crate) fn last_worker(&self) -> &str {
         &self.kubelets().next_back().unwrap().node
     }
 
-    pub(super) fn run<'a>(&self, words: impl IntoIterator<Item = &'a str>) -> Output {
+    pub(crate) fn run<'a>(&self, words: impl IntoIterator<Item = &'a str>) -> Output {
         let (server, objects) = self.0.split_last().unwrap();
         let items: Vec<&Value> = objects.iter().map(|unit| &unit.json).collect();
         let dump = json!({"apiVersion": "v1", "kind": "List", "items": items});
@@ -244,12 +244,12 @@ impl World {
         ran
     }
 
-    pub(super) fn ask(&self, words: &str) -> String {
+    pub(crate) fn ask(&self, words: &str) -> String {
         String::from_utf8(self.run(words.split_whitespace()).stdout).unwrap()
     }
 
     /// The same with a NotReady node, or with a component in a crash loop.
-    pub(super) fn with_one_down(mut self, which: Index) -> Self {
+    pub(crate) fn with_one_down(mut self, which: Index) -> Self {
         let mut units: Vec<_> = self
             .0
             .iter_mut()
@@ -264,12 +264,12 @@ impl World {
         self
     }
 
-    pub(super) fn report(&self, words: &str) -> Value {
+    pub(crate) fn report(&self, words: &str) -> Value {
         serde_json::from_str(&self.ask(&format!("{words} -o json"))).unwrap()
     }
 
     /// What a step changes, in the order in which platforms do that: host by host, then kube-proxy, then the workers.
-    pub(super) fn moves(&self, step: &Value, report: &Value) -> Vec<usize> {
+    pub(crate) fn moves(&self, step: &Value, report: &Value) -> Vec<usize> {
         let is_patch = step["to"].as_str().unwrap().matches('.').count() > 1;
         let (kind, nodes) = (step["kind"].as_str().unwrap(), names(&step["nodes"]));
         let is_hop = kind == "hop" || is_patch && kind == "controlPlane";
@@ -299,7 +299,7 @@ impl World {
     }
 
     /// Carries out the first `share` of a step, which may take nothing back.
-    pub(super) fn take(&mut self, step: &Value, report: &Value, share: f64) {
+    pub(crate) fn take(&mut self, step: &Value, report: &Value, share: f64) {
         let to = installed(release(step["to"].as_str().unwrap()).0, report);
         let own = self
             .0
@@ -328,7 +328,7 @@ impl World {
         }
     }
 
-    pub(super) fn versions(&self, is_such: impl Fn(&Unit) -> bool) -> Vec<(&str, &str, Release)> {
+    pub(crate) fn versions(&self, is_such: impl Fn(&Unit) -> bool) -> Vec<(&str, &str, Release)> {
         let units = self.0.iter().filter(|unit| is_such(unit));
         units
             .map(|it| (it.component.as_str(), it.node.as_str(), it.release))
@@ -337,7 +337,7 @@ impl World {
 }
 
 /// The release that a step to this minor installs.
-pub(super) fn installed(minor: u64, report: &Value) -> Release {
+pub(crate) fn installed(minor: u64, report: &Value) -> Release {
     let goal = release(report["progress"]["goal"].as_str().unwrap());
     if goal.0 == minor && goal.1 > 0 {
         goal
@@ -346,13 +346,13 @@ pub(super) fn installed(minor: u64, report: &Value) -> Release {
     }
 }
 
-pub(super) fn steps(report: &Value) -> Vec<&Value> {
+pub(crate) fn steps(report: &Value) -> Vec<&Value> {
     let of = |plan: &str| report[plan]["steps"].as_array().into_iter().flatten();
     of("plan").chain(of("patchPlan")).collect()
 }
 
 /// Follows the steps, and those of a new report where a patch leaves nodes of older minors for later.
-pub(super) fn finished(mut world: World, report: &Value, words: &str) -> World {
+pub(crate) fn finished(mut world: World, report: &Value, words: &str) -> World {
     for step in steps(report) {
         world.take(step, report, 1.0);
     }
@@ -366,16 +366,16 @@ pub(super) fn finished(mut world: World, report: &Value, words: &str) -> World {
 }
 
 /// A cluster, a question, and where its plan stops.
-pub(super) struct Case {
-    pub(super) platform: &'static str,
-    pub(super) world: World,
-    pub(super) words: String,
-    pub(super) step: Index,
+pub(crate) struct Case {
+    pub(crate) platform: &'static str,
+    pub(crate) world: World,
+    pub(crate) words: String,
+    pub(crate) step: Index,
     share: f64,
 }
 
 impl Case {
-    pub(super) fn interrupted(&self, report: &Value) -> World {
+    pub(crate) fn interrupted(&self, report: &Value) -> World {
         let (mut world, all) = (self.world.clone(), steps(report));
         // Most steps are early ones, and most faults are late.
         let stopped = self.step.index(2 * all.len()).min(all.len() - 1);
@@ -388,7 +388,7 @@ impl Case {
 }
 
 /// Checks so many `rounds` of cases on each platform. `check` returns whether the interruption left work, as most must.
-pub(super) fn on_each(platforms: &[&'static str], rounds: u32, check: fn(&Case) -> bool) {
+pub(crate) fn on_each(platforms: &[&'static str], rounds: u32, check: fn(&Case) -> bool) {
     let targets = prop::sample::select(&["1.35", "1.36", "1.38", "1.34.9", "1.34.9", "1.35.9"][..]);
     let flags = prop::sample::select(
         &[

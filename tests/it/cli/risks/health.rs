@@ -222,7 +222,7 @@ fn save_keeps_states_and_reasons_and_redact_keeps_no_message() {
 }
 
 /// A saved file with these budgets, as `save --check-drains` writes them.
-pub(super) fn with_budgets(dump: &Dump, budgets: &Value) -> Dump {
+pub(crate) fn with_budgets(dump: &Dump, budgets: &Value) -> Dump {
     let saved = dump.saved("");
     let text = saved
         .text()

@@ -8,11 +8,10 @@ mod checks;
 mod etcd;
 mod flannel;
 mod gate;
-mod health;
+pub(crate) mod health;
 mod k0s;
 mod leaving;
 mod moved;
-mod preflight;
 mod room;
 mod static_pods;
 mod undrained;
@@ -26,10 +25,10 @@ use super::command::{Ran, skew};
 use crate::support::objects;
 
 /// A dump in a folder of its own.
-struct Dump(TempDir);
+pub(crate) struct Dump(TempDir);
 
 impl Dump {
-    fn of(server: &str, objects: impl IntoIterator<Item = Value>) -> Self {
+    pub(crate) fn of(server: &str, objects: impl IntoIterator<Item = Value>) -> Self {
         let mut items = vec![pod("coredns-1", "registry.k8s.io/coredns/coredns:v1.12.0")];
         items.extend(objects);
         let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
@@ -39,31 +38,31 @@ impl Dump {
         dump
     }
 
-    fn path(&self, name: &str) -> String {
+    pub(crate) fn path(&self, name: &str) -> String {
         self.0.path().join(name).display().to_string()
     }
 
-    fn write(&self, name: &str, text: &str) -> String {
+    pub(crate) fn write(&self, name: &str, text: &str) -> String {
         std::fs::write(self.path(name), text).unwrap();
         self.path(name)
     }
 
-    fn run(&self, flags: &str) -> Ran {
+    pub(crate) fn run(&self, flags: &str) -> Ran {
         skew(flags.split_whitespace().chain(["-f", &self.path("dump.json")]))
     }
 
-    fn report(&self, flags: &str) -> Value {
+    pub(crate) fn report(&self, flags: &str) -> Value {
         let ran = self.run(&format!("{flags} -o json"));
         serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr))
     }
 
     /// The titles of the risks.
-    fn risks(&self, flags: &str) -> Vec<String> {
+    pub(crate) fn risks(&self, flags: &str) -> Vec<String> {
         texts(&self.report(flags)["risks"], "title")
     }
 
     /// What `save` writes of it, as a dump again.
-    fn saved(&self, flags: &str) -> Self {
+    pub(crate) fn saved(&self, flags: &str) -> Self {
         let ran = self.run(&format!("save - {flags}"));
         ran.ends(0);
         let saved = Self(tempfile::tempdir().unwrap());
@@ -71,19 +70,19 @@ impl Dump {
         saved
     }
 
-    fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         std::fs::read_to_string(self.path("dump.json")).unwrap()
     }
 }
 
-fn texts(list: &Value, field: &str) -> Vec<String> {
+pub(crate) fn texts(list: &Value, field: &str) -> Vec<String> {
     let items = list.as_array().unwrap().iter();
     items
         .map(|item| item[field].as_str().unwrap().to_owned())
         .collect()
 }
 
-fn node(name: &str, kubelet: &str, os_image: &str, labels: &[(&str, &str)]) -> Value {
+pub(crate) fn node(name: &str, kubelet: &str, os_image: &str, labels: &[(&str, &str)]) -> Value {
     let node = objects::node(name, kubelet)
         .with("/status/nodeInfo/osImage", os_image.into())
         .with("/status/nodeInfo/kernelVersion", "5.15.0-acme".into());
@@ -93,17 +92,17 @@ fn node(name: &str, kubelet: &str, os_image: &str, labels: &[(&str, &str)]) -> V
         .json
 }
 
-fn with_info(mut node: Value, field: &str, value: impl Into<Value>) -> Value {
+pub(crate) fn with_info(mut node: Value, field: &str, value: impl Into<Value>) -> Value {
     node["status"]["nodeInfo"][field] = value.into();
     node
 }
 
-fn pod(name: &str, image: &str) -> Value {
+pub(crate) fn pod(name: &str, image: &str) -> Value {
     objects::pod(name, "a", "main", image).json
 }
 
 /// EKS 1.32 with two groups on Amazon Linux 2, and two nodes that only look like it.
-fn eks() -> Dump {
+pub(crate) fn eks() -> Dump {
     let of = |name, os_image, label| node(name, "v1.32.9-eks-113cf36", os_image, &[label]);
     let group = |name| ("eks.amazonaws.com/nodegroup", name);
     Dump::of(

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::command::{Ran, on_dump, skew};
+use crate::cli::command::{Ran, on_dump, skew};
 use crate::runbook::clusters::Page;
 use crate::support::objects::{
     Object, cluster_operator, control_plane, control_plane_node, control_plane_pod, list, node,

@@ -1,11 +1,7 @@
-//! GO means that the control plane upgrade is the next step of the plan. This finds what in the plan stops
-//! `--preflight`: an earlier step, or a tool that refuses the upgrade.
+//! GO means that the control plane upgrade is the next step of the plan. This finds the earlier steps that stop it.
 
-use super::judgement::Judgement;
-use super::model::FindingRow;
-use crate::advice::OldKubelets;
 use crate::plan::steps::{Reason, Step, StepKind};
-use crate::policy::verdict::Severity;
+use crate::report::{FindingRow, Judgement, Severity};
 
 impl Judgement {
     /// The steps of the plan before its first control plane upgrade, and that upgrade. `None` if the plan has none.
@@ -15,26 +11,14 @@ impl Judgement {
         Some((&steps[..first], &steps[first]))
     }
 
-    /// Whether the kube-apiservers run two minor versions. It is then safer to finish the upgrade than to stop.
-    pub(crate) fn is_upgrade_under_way(&self) -> bool {
-        self.control_plane.oldest < self.control_plane.newest
-    }
-
     /// The first step before the control plane upgrade for which `--preflight` stops.
-    pub(super) fn step_that_stops_preflight(&self) -> Option<&Step> {
+    pub(in crate::report) fn step_that_stops_preflight(&self) -> Option<&Step> {
         let (earlier, upgrade) = self
             .steps_before_first_upgrade()
-            .filter(|_| self.asks_preflight)?;
+            .filter(|_| self.preflight.is_asked)?;
         earlier
             .iter()
             .find(|step| self.must_come_first(step, earlier, upgrade))
-    }
-
-    /// The kubelets for which kubeadm refuses the control plane upgrade, if `--preflight` stops for that.
-    pub(super) fn refusal_that_stops_preflight(&self) -> Option<&OldKubelets> {
-        let (_, upgrade) = (self.steps_before_first_upgrade())
-            .filter(|_| self.asks_preflight && !self.is_upgrade_under_way())?;
-        self.advice.step(upgrade.number)?.refused_for.as_ref()
     }
 
     /// Whether `step`, one of the `earlier` steps before `upgrade`, stops it. A blocker stops the upgrade by itself unless a
@@ -43,7 +27,7 @@ impl Judgement {
         let (blockers, warnings): (Vec<&FindingRow>, Vec<_>) =
             (self.findings_resolved_by(step)).partition(|it| it.severity == Severity::Blocker);
         let is_needed = matches!(step.reason, Reason::BeforeHop { hop, .. } if hop == upgrade.to);
-        if self.is_upgrade_under_way() {
+        if self.control_plane.is_upgrade_under_way() {
             return is_needed && blockers.is_empty();
         }
         let moves_others = || {

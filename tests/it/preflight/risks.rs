@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use super::health::with_budgets;
-use super::{Dump, eks, node, pod, skew, texts, with_info};
+use crate::cli::command::skew;
+use crate::cli::risks::health::with_budgets;
+use crate::cli::risks::{Dump, eks, node, pod, texts, with_info};
 use crate::support::objects::{self, Object, cluster_operator, control_plane_node, kube_proxy};
 
 const RUNS: &str = "v1.34.2";

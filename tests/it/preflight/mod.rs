@@ -1,0 +1,6 @@
+//! Tests of `--preflight`: when it says GO or STOP, what it prints, and its place in the runbook.
+
+mod answers;
+mod risks;
+mod runbook;
+mod steps;
