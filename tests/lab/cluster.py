@@ -56,6 +56,10 @@ def on(host: str, script: str, given: str = "") -> str:
     return run("ssh", host, f"sudo sh -ec {shlex.quote(script)}", given=given)
 
 
+def order(release: str) -> list[int]:
+    return [int(number) for number in release.split(".")]
+
+
 def write(path: Path, text: str) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(text)
@@ -66,8 +70,10 @@ class Cluster:
 
     def __init__(self, parts: Path, logs: Path) -> None:
         self.parts, self.logs = parts, logs
+        releases = sorted((path.name for path in (parts / "kubernetes").iterdir()), key=order)
         # The newest release of each minor version.
-        self.releases = {path.name.rpartition(".")[0]: path.name for path in sorted((parts / "kubernetes").iterdir())}
+        self.releases = {release.rpartition(".")[0]: release for release in releases}
+        self.oldest, self.middle, self.newest = self.releases
         self.control_planes: list[str] = []
         self.workers: list[str] = []
         self.numbers: dict[str, int] = {}
@@ -77,7 +83,7 @@ class Cluster:
         return f"10.77.0.{self.numbers[host]}"
 
     def start(self, minor: str, control_planes: int, workers: int, release: str = "") -> None:
-        expect(minor in self.releases, f"{minor} is none of {', '.join(sorted(self.releases))}")
+        expect(minor in self.releases, f"{minor} is none of {', '.join(self.releases)}")
         release = release or self.releases[minor]
         self.control_planes = [f"cp-{number + 1}" for number in range(control_planes)]
         self.workers = [f"w-{number + 1}" for number in range(workers)]
@@ -106,7 +112,7 @@ class Cluster:
         write(home / "bin/ssh", f'#!/bin/sh\nexec {ssh} "$@"\n')
         (home / "bin/ssh").chmod(0o755)
         # The middle one of the three minor versions may talk to all.
-        (home / "bin/kubectl").symlink_to(self.parts / "kubernetes" / sorted(self.releases.values())[1] / "kubectl")
+        (home / "bin/kubectl").symlink_to(self.parts / "kubernetes" / self.releases[self.middle] / "kubectl")
 
     def boot(self, host: str) -> None:
         number, folder, logs = self.numbers[host], Path("hosts", host), self.logs / host
@@ -158,7 +164,6 @@ class Cluster:
         on(first, "cat >/etc/kubeadm.yaml; kubeadm init --config /etc/kubeadm.yaml --upload-certs", config)
         write(Path(".kube/config"), on(first, "cat /etc/kubernetes/admin.conf"))
         join = f"kubeadm join {endpoint} --token {TOKEN} --discovery-token-unsafe-skip-ca-verification"
-        join += " --ignore-preflight-errors SystemVerification"
         for host in others:
             on(host, f"{join} --control-plane --certificate-key {CERTIFICATE_KEY}")
         for host in self.workers:

@@ -15,6 +15,7 @@ networking:
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 cgroupDriver: cgroupfs
+failCgroupV1: false
 failSwapOn: false
 # The disk is the machine's, and may be nearly full.
 imageGCHighThresholdPercent: 100

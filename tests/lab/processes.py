@@ -8,10 +8,12 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import services
-from cluster import Cluster, attempt, expect, say
+from cluster import Cluster, attempt, expect, order, say
+from publish import etcd_version
 
 MANAGERS = ("kube-controller-manager", "kube-scheduler")
 COMPONENTS = ("kube-apiserver", *MANAGERS, "kubelet", "kube-proxy")
+PROGRAMS = ("etcd", *COMPONENTS)
 
 
 class Process(NamedTuple):
@@ -21,8 +23,10 @@ class Process(NamedTuple):
     id: int
 
 
-def order(release: str) -> list[int]:
-    return [int(number) for number in release.split(".")]
+def fingerprint(program: Path) -> bytes:
+    """The first page of a Go program holds its build ID, which differs even if only the linked version does."""
+    with program.open("rb") as file:
+        return file.read(4096)
 
 
 def report(*flags: str) -> Any:
@@ -36,10 +40,12 @@ class Processes:
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
-        # The size of a program tells its release.
-        files = [path for name in COMPONENTS for path in cluster.parts.glob(f"kubernetes/*/{name}")]
-        self.releases = {(file.name, file.stat().st_size): file.parent.name for file in files}
-        expect(len(self.releases) == len(files), "two releases of a program have one size")
+        folders = list((cluster.parts / "kubernetes").iterdir())
+        self.releases = {fingerprint(folder / name): folder.name for folder in folders for name in COMPONENTS}
+        expect(len(self.releases) == len(folders) * len(COMPONENTS), "two programs begin alike")
+        # The version of etcd that the kubeadm of each release installs.
+        self.etcd = {folder.name: etcd_version(folder) for folder in folders}
+        self.releases |= {fingerprint(folder / "etcd"): self.etcd[folder.name] for folder in folders}
         self.downgrades: set[str] = set()
         services.in_background(self.watch)
 
@@ -48,19 +54,21 @@ class Processes:
         for folder in Path("/proc").glob("[0-9]*"):
             with contextlib.suppress(OSError):
                 program = (folder / "exe").readlink().name.removesuffix(" (deleted)")
-                release = self.releases.get((program, (folder / "exe").stat().st_size), "")
+                if program not in PROGRAMS:
+                    continue
+                release = self.releases.get(fingerprint(folder / "exe"))
                 host = re.search(r"/((?:cp|w)-\d+)\b", (folder / "cgroup").read_text())
-                if host and (release or program == "etcd"):
+                if host and release:
                     found.append(Process(host[1], program, release, int(folder.name)))
         return found
 
-    def versions(self) -> set[tuple[str, str, str]]:
-        return {(it.host, it.program, it.release) for it in self.now() if it.release}
+    def versions(self, programs: tuple[str, ...] = COMPONENTS) -> set[tuple[str, str, str]]:
+        return {(it.host, it.program, it.release) for it in self.now() if it.program in programs}
 
     def watch(self) -> None:
         newest: dict[tuple[str, str], str] = {}
         while True:
-            for host, program, release in self.versions():
+            for host, program, release in self.versions(PROGRAMS):
                 before = newest[host, program] = max(newest.get((host, program), release), release, key=order)
                 if release != before:
                     self.downgrades.add(f"{program} on {host} went down from {before} to {release}")
@@ -85,13 +93,14 @@ class Processes:
             shown += [(node["name"], "kube-proxy", proxy) for proxy in node["kubeProxy"]]
         return {(host, program, str(it["version"]).removeprefix("v")) for host, program, it in shown}
 
-    def expect_all_at(self, minor: str, programs: tuple[str, ...] = COMPONENTS) -> None:
+    def expect_all_at(self, minor: str, programs: tuple[str, ...] = PROGRAMS) -> None:
         self.expect_true_report()
+        release = self.cluster.releases[minor]
         wanted = {
-            (host, program, self.cluster.releases[minor])
+            (host, program, self.etcd[release] if program == "etcd" else release)
             for host in self.cluster.numbers
             for program in programs
             if host in self.cluster.control_planes or program in ("kubelet", "kube-proxy")
         }
-        running = {version for version in self.versions() if version[1] in programs}
+        running = self.versions(programs)
         expect(running == wanted, f"missing: {sorted(wanted - running)}; left: {sorted(running - wanted)}")

@@ -1,6 +1,6 @@
 """Makes the images and Debian packages that the hosts download. Nothing is compressed, which saves minutes.
 
-usage: publish.py PARTS ETCD      reads PARTS/kubernetes and PARTS/debian, and writes PARTS/www
+usage: publish.py PARTS      reads PARTS/kubernetes and PARTS/debian, and writes PARTS/www
 """
 
 import hashlib
@@ -19,11 +19,6 @@ Descriptor = dict[str, object]
 STAY = 'trap "exit 0" TERM INT; while :; do sleep 3600 & wait; done'
 # kubeadm's health check runs `/pause -v` in a Job, and waits for its end.
 PAUSE = f'#!/bin/sh\n[ "$1" = -v ] && exit\n{STAY}\n'
-# Every tag holds the etcd of tests/control-plane, which no longer knows the experimental flags of 3.5.
-ETCD = """#!/bin/sh
-for flag; do shift; case $flag in --experimental-*) ;; *) set -- "$@" "$flag" ;; esac; done
-exec /opt/etcd "$@"
-"""
 
 
 class Registry:
@@ -50,7 +45,7 @@ class Registry:
                     tar.addfile(entry, io.BytesIO(content))
         return self.blob("layer.v1.tar", packed.getvalue())
 
-    def image(self, name: str, tags: list[str], layers: list[Descriptor], *entry_point: str) -> None:
+    def image(self, name: str, tag: str, layers: list[Descriptor], *entry_point: str) -> None:
         config = {
             "architecture": "amd64",
             "os": "linux",
@@ -66,12 +61,11 @@ class Registry:
         digest = self.blob("manifest.v1+json", json.dumps(manifest).encode())["digest"]
         folder = self.www / "tags" / name
         folder.mkdir(parents=True, exist_ok=True)
-        for tag in tags:
-            (folder / tag).write_text(str(digest))
+        (folder / tag).write_text(str(digest))
 
 
 def system_files(debian: Path) -> dict[str, bytes | str]:
-    """The C library, which conda-forge's programs need, and the tools of kube-proxy."""
+    """The tools of kube-proxy, and their libraries."""
 
     def inside(*command: str) -> bytes:
         return subprocess.check_output(["chroot", debian, *command])
@@ -80,7 +74,8 @@ def system_files(debian: Path) -> dict[str, bytes | str]:
     for tool in sorted(paths):
         paths.update(re.findall(r"/lib\S+", inside("env", "LD_TRACE_LOADED_OBJECTS=1", tool).decode()))
     libraries = "/usr/lib/x86_64-linux-gnu"
-    paths.update(f"{libraries}/lib{name}" for name in ("resolv.so.2", "pthread.so.0", "dl.so.2", "m.so.6"))
+    # Some extensions of iptables load it.
+    paths.add(f"{libraries}/libm.so.6")
     paths.update(inside("find", f"{libraries}/xtables", "-name", "*.so").decode().split())
     files: dict[str, bytes | str] = {path: inside("cat", path) for path in sorted(paths)}
     for tool in ("iptables", "ip6tables"):
@@ -108,28 +103,41 @@ def package(repository: Path, program: Path, release: str) -> None:
         index.write(f"SHA256: {hashlib.sha256(data).hexdigest()}\n\n")
 
 
-def publish(parts: Path, etcd: Path) -> None:
+def image_tags(programs: Path) -> dict[str, str]:
+    """The images that the kubeadm of a release installs, by their names in the registry."""
+    command = [str(programs / "kubeadm"), "config", "images", "list", "--kubernetes-version", f"v{programs.name}"]
+    return dict(re.findall(r"^[^/\n]+/(.+):(.+)$", subprocess.check_output(command, text=True), re.M))
+
+
+def etcd_version(programs: Path) -> str:
+    return subprocess.check_output([programs / "etcd", "--version"], text=True).split()[2]
+
+
+def publish(parts: Path) -> None:
     registry = Registry(parts / "www")
     layer, image = registry.layer, registry.image
     applets = {f"/bin/{name}": "busybox" for name in ("sh", "sleep", "httpd")}
     shell = layer({"/bin/busybox": (parts / "debian/usr/bin/busybox").read_bytes(), **applets})
-    image("pause", ["3.10", "3.10.1"], [shell, layer({"/pause": PAUSE.encode()})], "/pause")
-    # These two only answer their probes.
+    pause = [shell, layer({"/pause": PAUSE.encode()})]
+    # The tag in the hosts' configuration of containerd.
+    image("pause", "sandbox", pause, "/pause")
+    # The Deployment and CoreDNS only answer the paths of their probes.
     probes = [shell, layer({"/www/health": b"ok\n", "/www/ready": b"ok\n"})]
     server = ("sh", "-c", f"httpd -p 8080 -h /www; httpd -p 8181 -h /www; {STAY}", "sh")
-    image("web", ["1"], probes, *server)
-    image("coredns/coredns", ["v1.11.3", "v1.12.0", "v1.12.1"], probes, *server)
-    store = layer({"/opt/etcd": etcd.read_bytes(), "/usr/local/bin/etcd": ETCD.encode()})
-    image("etcd", ["3.5.16-0", "3.5.21-0", "3.6.4-0", "3.6.5-0"], [shell, store])
+    image("web", "1", probes, *server)
     system = layer(system_files(parts / "debian"))
     for programs in sorted((parts / "kubernetes").iterdir()):
-        release = programs.name
-        for name in ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"):
+        release, tags = programs.name, image_tags(programs)
+        if (built := etcd_version(programs)) != tags["etcd"].partition("-")[0]:
+            sys.exit(f"error: kubeadm {release} installs etcd {tags['etcd']}, and its module has {built}")
+        image("pause", tags.pop("pause"), pause, "/pause")
+        image("coredns/coredns", tags.pop("coredns/coredns"), probes, *server)
+        for name, tag in tags.items():
             program = layer({f"/usr/local/bin/{name}": (programs / name).read_bytes()})
-            image(name, [f"v{release}"], [shell, system, program])
+            image(name, tag, [shell, system, program] if name == "kube-proxy" else [shell, program])
         for name in ("kubeadm", "kubelet", "kubectl"):
             package(parts / "www/apt" / release.rpartition(".")[0], programs / name, release)
 
 
 if __name__ == "__main__":
-    publish(Path(sys.argv[1]), Path(sys.argv[2]))
+    publish(Path(sys.argv[1]))

@@ -42,6 +42,11 @@ class Operator:
         expect("\n## Step" in done.stdout, f"the runbook has no step:\n{done.stdout}{done.stderr}")
         return list(blocks(done.stdout))
 
+    def variables(self) -> str:
+        """Sets the patch versions, which a runbook leaves to its reader."""
+        patches = (release.split(".") for release in self.cluster.releases.values())
+        return "".join(f"PATCH_1_{minor}={patch}\n" for _, minor, patch in patches)
+
     def begin(self, block: Block) -> subprocess.Popen[bytes]:
         """Starts a block without a terminal, in a process group of its own."""
         say(f"{block.heading}\n{textwrap.indent(block.commands, ' ' * 11)}")
@@ -49,11 +54,9 @@ class Operator:
         if block.repository:
             for host in filter(block.names, self.cluster.numbers):
                 self.cluster.point_repository(host, block.repository)
-        patches = (release.split(".") for release in self.cluster.releases.values())
-        variables = "".join(f"PATCH_1_{minor}={patch}\n" for _, minor, patch in patches)
         with (self.cluster.logs / "blocks.log").open("a") as log:
             print(f"\n$ {block.commands}", file=log, flush=True)
-            command = ["bash", "-c", variables + ("exec < <(yes)\n" if self.agrees else "") + block.commands]
+            command = ["bash", "-c", self.variables() + ("exec < <(yes)\n" if self.agrees else "") + block.commands]
             return subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
 
     def output(self) -> str:

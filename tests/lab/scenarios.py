@@ -8,79 +8,58 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-import services
-from cluster import HERE, Cluster, Failure, attempt, expect, on, run, say, until
+from cluster import Cluster, Failure, attempt, expect, on, run, say, until
 from processes import MANAGERS, Processes, report
 from runbook import Block, Operator
+from workload import MANIFEST, Workload, deploy
 
 WITHOUT_NODES = "--finish-nodes=false"
-
-
-def deploy_and_watch() -> list[int]:
-    """Starts a Deployment with a budget. The list gets its number of ready pods every two seconds."""
-    run("kubectl", "apply", "--filename", str(HERE / "web.yaml"))
-    run("kubectl", "rollout", "status", "deployment/web")
-    ready: list[int] = []
-
-    def count_ready_pods() -> None:
-        while True:
-            query = "jsonpath={.status.readyReplicas}"
-            done = attempt("kubectl", "get", "deployment/web", "--request-timeout", "5s", "--output", query)
-            # The only kube-apiserver is away while it restarts.
-            if done.returncode == 0:
-                ready.append(int(done.stdout or 0))
-            time.sleep(2)
-
-    services.in_background(count_ready_pods)
-    return ready
+# What `kubeadm upgrade` replaces.
+CONTROL_PLANE = ("etcd", "kube-apiserver", *MANAGERS, "kube-proxy")
 
 
 def two_minors(cluster: Cluster, processes: Processes, operator: Operator) -> None:
-    """The default plan takes everything up two minor versions, while a Deployment with a budget keeps a ready pod."""
-    cluster.start("1.32", control_planes=1, workers=2)
-    ready = deploy_and_watch()
-    processes.expect_all_at("1.32")
-    blocks = operator.runbook("--target", "1.34")
+    """The default plan takes everything up two minor versions, while a Service answers every request."""
+    target = cluster.newest
+    cluster.start(cluster.oldest, control_planes=1, workers=2)
+    workload = Workload(cluster)
+    processes.expect_all_at(cluster.oldest)
+    blocks = operator.runbook("--target", target)
     gates = [line for block in blocks for line in block.commands.splitlines() if "--preflight" in line]
     expect(len(gates) == 2, f"each minor version needs a gate: {gates}")
     early = attempt("bash", "-c", gates[1].removesuffix(" &&"))
     expect(early.returncode == 2, f"the second gate passes before the first step:\n{early.stdout}{early.stderr}")
     last = [block for block in blocks if "kubectl drain" in block.commands][-1]
-    early = attempt("bash", "-c", f"PATCH_1_34=0\n{last.commands}")
+    early = attempt("bash", "-c", operator.variables() + last.commands)
     expect(early.returncode == 2, f"the last block for nodes starts before the first step:\n{early.stderr}")
     for block in blocks:
-        if any(it.program == "kubelet" and it.release != cluster.releases["1.34"] for it in processes.now()):
+        if any(it.program == "kubelet" and it.release != cluster.releases[target] for it in processes.now()):
             expect_not_done(last_check(blocks))
         operator.do(block)
-        expect(all(ready), f"the Deployment had no ready pod in {block.heading}")
+        workload.expect_undisturbed()
         processes.expect_true_report()
-    expect(ready, "the Deployment could never be read")
-    processes.expect_all_at("1.34")
-    expect(all("v1.34." in on(host, "kubectl version --client") for host in cluster.numbers), "a kubectl is old")
+    processes.expect_all_at(target)
+    expect(all(f"v{target}." in on(host, "kubectl version --client") for host in cluster.numbers), "a kubectl is old")
     expect_done(last_check(blocks))
-
-
-def accept_risk_of_etcd(cluster: Cluster) -> Path:
-    """Saves the waiver that STOP prints. Here, every tag of etcd holds the same program."""
-    stop = attempt("kubectl", "skew", "--target", "1.34", "--preflight")
-    waivers = re.findall(r"^- \{key: control-plane/etcd-patch.*$", stop.stdout, re.M)
-    expect(stop.returncode == 2 and waivers, f"the preflight check prints no waiver for etcd:\n{stop.stdout}")
-    file = cluster.logs.resolve() / "waivers.yaml"
-    file.write_text(waivers[0])
-    return file
 
 
 def three_control_planes(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     """No block starts while a host is not serving again, or has the restart of its control plane still ahead."""
-    cluster.start("1.33", control_planes=3, workers=1)
-    processes.expect_all_at("1.33")
-    flags = ("--target", "1.34", "--accept", str(accept_risk_of_etcd(cluster)))
+    target = cluster.middle
+    cluster.start(cluster.oldest, control_planes=3, workers=1)
+    workload = Workload(cluster)
+    processes.expect_all_at(cluster.oldest)
+    flags = ("--target", target)
 
     def blocks() -> Iterator[Block]:
         """The runbook is printed again when the first host is done, and the new one has the rest."""
-        for block in operator.runbook(*flags):
+        first = operator.runbook(*flags)
+        for block in first:
+            is_apply = "kubeadm upgrade apply" in block.commands
+            if is_apply:
+                paste_too_early(first, processes, operator)
             yield block
-            if "kubeadm upgrade apply" in block.commands:
+            if is_apply:
                 break
         yield from operator.runbook(*flags)
 
@@ -96,9 +75,29 @@ def three_control_planes(cluster: Cluster, processes: Processes, operator: Opera
             operator.do(block)
         restarted = [it for it in servers - set(processes.now()) if not block.names(it.host)]
         expect(not restarted, f"in the block of another host, these restarted: {restarted}")
+        workload.expect_undisturbed()
     expect(tried, "no block was tried while another host was down")
-    processes.expect_all_at("1.34")
-    expect_done("kubectl skew --target 1.34 --finish-nodes --verify")
+    processes.expect_all_at(target)
+    expect_done(f"kubectl skew --target {target} --finish-nodes --verify")
+
+
+def paste_too_early(blocks: list[Block], processes: Processes, operator: Operator) -> None:
+    """Before `apply` has run on cp-1, the block for the control plane of cp-2 stops, and changes nothing."""
+
+    def state() -> tuple[object, ...]:
+        running = {it for it in processes.now() if it.host == "cp-2" and it.program not in MANAGERS}
+        files = "/etc/kubernetes/manifests/* /etc/kubernetes/pki/*.crt /var/lib/kubelet/config.yaml"
+        return running, on("cp-2", f"dpkg-query --show kubeadm kubelet; sha256sum {files}")
+
+    early = [block for block in blocks if "ssh cp-2 sudo kubeadm upgrade node" in block.commands]
+    expect(early, "no block runs `kubeadm upgrade node` on cp-2")
+    say("pasting the block of cp-2 before that of cp-1")
+    before, code = state(), operator.begin(early[0]).wait(120)
+    # The log of a block begins with its commands, which name cp-1 too.
+    said = operator.output().removeprefix(early[0].commands).strip()
+    say(said)
+    expect(code == 2 and "cp-1" in said, f"the block ended with {code}, and did not stop for cp-1")
+    expect(state() == before, "the block has changed cp-2")
 
 
 def do_while_cp_3_is_down(block: Block, processes: Processes, operator: Operator) -> None:
@@ -132,15 +131,13 @@ def do_while_cp_3_is_down(block: Block, processes: Processes, operator: Operator
 def wait_until_pods_start() -> None:
     """kubeadm refuses to begin unless a Job ends in 15 s. After the only kube-apiserver was away, the managers need
     longer to lead again, and a kubelet to watch again."""
-    web = ("--filename", str(HERE / "web.yaml"))
-    run("kubectl", "apply", *web)
-    run("kubectl", "rollout", "status", "deployment/web")
-    run("kubectl", "delete", "--cascade=foreground", *web)
+    deploy()
+    run("kubectl", "delete", "--cascade=foreground", *MANIFEST)
 
 
 def interrupted_apply(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     """After Ctrl-C in `kubeadm upgrade apply` a new runbook leads on: to a later target, and to the same one."""
-    cluster.start("1.32", control_planes=1, workers=1)
+    cluster.start(cluster.oldest, control_planes=1, workers=1)
     operator.agrees = True
 
     def follow_and_interrupt(target: str) -> None:
@@ -155,68 +152,70 @@ def interrupted_apply(cluster: Cluster, processes: Processes, operator: Operator
         expect(not finished, f"the interruption came too late for {finished}")
         wait_until_pods_start()
 
-    follow_and_interrupt("1.33")
-    follow_and_interrupt("1.34")
-    for block in operator.runbook("--target", "1.34", WITHOUT_NODES):
+    follow_and_interrupt(cluster.middle)
+    follow_and_interrupt(cluster.newest)
+    for block in operator.runbook("--target", cluster.newest, WITHOUT_NODES):
         operator.do(block)
-    processes.expect_all_at("1.34", ("kube-apiserver", *MANAGERS, "kube-proxy"))
+    processes.expect_all_at(cluster.newest, CONTROL_PLANE)
     config = run("kubectl", "--namespace", "kube-system", "get", "configmap", "kubeadm-config", "--output", "yaml")
-    expect("kubernetesVersion: v1.34." in config, "kubeadm has not recorded the upgrade")
-    expect_done(f"kubectl skew --target 1.34 --verify {WITHOUT_NODES}", "DONE for the control plane")
+    expect(f"kubernetesVersion: v{cluster.newest}." in config, "kubeadm has not recorded the upgrade")
+    expect_done(f"kubectl skew --target {cluster.newest} --verify {WITHOUT_NODES}", "DONE for the control plane")
 
 
 def resumed(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     """Ctrl-C late in `apply`, and again after the drain of a worker. The same command leads to a checked end."""
-    cluster.start("1.32", control_planes=1, workers=2)
-    ready, flags, release = deploy_and_watch(), ("--target", "1.33", "--finish-nodes"), cluster.releases["1.33"]
+    target = cluster.middle
+    cluster.start(cluster.oldest, control_planes=1, workers=2)
+    workload, flags, release = Workload(cluster), ("--target", target, "--finish-nodes"), cluster.releases[target]
 
     block = operator.follow_until(operator.runbook(*flags), "kubeadm upgrade apply")
     upgraded = ("cp-1", "kube-scheduler", release)
     operator.interrupt(block, lambda: upgraded in processes.versions(), "kube-scheduler is upgraded")
     processes.expect_true_report()
     expect(("cp-1", "kube-proxy", release) not in processes.versions(), "the interruption came too late for kube-proxy")
-    expect_not_done("kubectl skew --target 1.33 --verify")
-    expect_left(("--target", "1.33", WITHOUT_NODES), "kube-proxy")
+    expect_not_done(f"kubectl skew --target {target} --verify")
+    expect_left(("--target", target, WITHOUT_NODES), "kube-proxy")
 
     block = operator.follow_until(operator.runbook(*flags), r"(?s)w-1.*kubectl drain")
-    processes.expect_all_at("1.33", ("kube-apiserver", *MANAGERS, "kube-proxy"))
+    processes.expect_all_at(target, CONTROL_PLANE)
     operator.interrupt(block, lambda: "node/w-1 drained" in operator.output(), "w-1 is drained")
     expect("SchedulingDisabled" in run("kubectl", "get", "node", "w-1"), "w-1 is not cordoned")
-    expect_not_done("kubectl skew --target 1.33 --finish-nodes --verify")
+    expect_not_done(f"kubectl skew --target {target} --finish-nodes --verify")
     expect_left(flags, "w-1")
 
     finish(operator, flags)
-    processes.expect_all_at("1.33")
-    expect(ready and all(ready), "at some time the Deployment had no ready pod")
+    processes.expect_all_at(target)
+    workload.expect_undisturbed()
     held = {host: on(host, "apt-mark showhold").split() for host in cluster.numbers}
     expect(all(it == ["kubeadm", "kubectl", "kubelet"] for it in held.values()), f"the held packages are {held}")
 
 
 def patch(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     """The default plan of a patch, with the runbook printed again when the control plane is done."""
-    cluster.start("1.34", control_planes=1, workers=1, release="1.34.0")
-    flags = ("--target", cluster.releases["1.34"])
+    target = cluster.middle
+    cluster.start(target, control_planes=1, workers=1, release=f"{target}.0")
+    flags = ("--target", cluster.releases[target])
     blocks = operator.runbook(*flags)
     expect_not_done(last_check(blocks))
     expect_left(flags, "the control plane and all 2 nodes need it")
     operator.do(operator.follow_until(blocks, "etcd-data"))
     expect("/var/lib/etcd" in operator.output(), f"the preview lacks the directory of etcd:\n{operator.output()}")
     operator.do(operator.follow_until(operator.runbook(*flags), "kubeadm upgrade apply"))
-    processes.expect_all_at("1.34", ("kube-apiserver", *MANAGERS, "kube-proxy"))
+    processes.expect_all_at(target, CONTROL_PLANE)
     expect_not_done(last_check(blocks))
-    expect_left(flags, "1.34.0")
+    expect_left(flags, f"{target}.0")
     finish(operator, flags)
-    processes.expect_all_at("1.34")
+    processes.expect_all_at(target)
     expect_done(last_check(blocks))
 
 
 def unwell(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     """A wait does not take a crash loop, a missing pod or a dead host for upgraded, and the report has the risk."""
-    cluster.start("1.33", control_planes=3, workers=0)
-    processes.expect_all_at("1.33")
+    cluster.start(cluster.middle, control_planes=3, workers=0)
+    processes.expect_all_at(cluster.middle)
     # The last wait of the upgrade that would have led to this cluster.
-    earlier = [f"--assume={name}=1.32" for name in ("kubelet", "kube-proxy", "kube-apiserver", *MANAGERS)]
-    blocks = operator.runbook("--target", "1.33", WITHOUT_NODES, *earlier)
+    earlier = [f"--assume={name}={cluster.oldest}" for name in ("kubelet", "kube-proxy", "kube-apiserver", *MANAGERS)]
+    blocks = operator.runbook("--target", cluster.middle, WITHOUT_NODES, *earlier)
     last = [it for it in blocks if it.heading.startswith("Step")][-1]
     wait = re.findall(r"^kubectl skew wait .*?(?= &&$|\Z)", last.commands, re.S | re.M)[-1]
 
@@ -230,7 +229,7 @@ def unwell(cluster: Cluster, processes: Processes, operator: Operator) -> None:
         expect(all(name in said for name in names), f"the wait does not name all of {names}")
 
     def expect_risk(*names: str) -> None:
-        risks = [risk for risk in report("--target", "1.34")["risks"] if risk["key"] == "control-plane/not-ready"]
+        risks = [it for it in report("--target", cluster.newest)["risks"] if it["key"] == "control-plane/not-ready"]
         expect(bool(risks) == bool(names), f"the risks control-plane/not-ready are {risks}")
         expect(all(name in str(risks) for name in names), f"the risks do not name all of {names}: {risks}")
 
@@ -310,8 +309,8 @@ SCENARIOS = {
 
 
 def shell_size(arguments: list[str]) -> tuple[str, int, int] | None:
-    """The minor version, control-plane hosts and workers that the arguments of `shell` ask for."""
-    given = re.fullmatch(r"(1\.\d+) ([1-5]) (\d)", " ".join(arguments + ["1.33", "1", "2"][len(arguments):]))
+    """The minor version, if one is named, and the control-plane hosts and workers that `shell` is asked for."""
+    given = re.fullmatch(r"(1\.\d+|) ([1-5]) (\d)", " ".join(arguments + ["", "1", "2"][len(arguments):]))
     return (given[1], int(given[2]), int(given[3])) if given else None
 
 
@@ -322,9 +321,9 @@ def main(parts: str, logs: str, name: str, *arguments: str) -> None:
         SCENARIOS[name](cluster, processes, Operator(cluster, processes))
         processes.expect_no_downgrade()
     elif size := shell_size(list(arguments)):
-        cluster.start(*size)
+        cluster.start(size[0] or cluster.middle, *size[1:])
         print("kubectl, kubectl skew and `ssh HOST sudo …` work in this shell, and its end removes the cluster.")
-        print(f"A host's package repository is in /etc/apt/sources.list. Releases: {sorted(cluster.releases.values())}")
+        print(f"A host's package repository is in /etc/apt/sources.list. Releases: {list(cluster.releases.values())}")
         subprocess.run(["bash", "--norc"], env={**os.environ, "PS1": "lab$ "})
 
 

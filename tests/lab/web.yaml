@@ -10,6 +10,15 @@ spec:
     metadata:
       labels: {app: web}
     spec:
+      # With only one worker, a drain needs the control plane's hosts.
+      tolerations:
+        - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {app: web}
       containers:
         - name: web
           image: registry.k8s.io/web:1
@@ -17,6 +26,19 @@ spec:
             httpGet: {path: /ready, port: 8080}
             periodSeconds: 3
             timeoutSeconds: 10
+          # A pod answers until every kube-proxy has seen that it ends.
+          lifecycle:
+            preStop:
+              sleep: {seconds: 10}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: web
+spec:
+  selector: {app: web}
+  ports:
+    - {port: 80, targetPort: 8080}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
