@@ -69,9 +69,6 @@ impl Choice {
             (Self::Preflight, Self::BestEffort) => {
                 with_preflight(", which passes without an answer; leave one of them out")
             }
-            (Self::Preflight, Self::Assume) => {
-                with_preflight(": it checks what really runs; leave one of them out")
-            }
             (Self::Preflight, Self::Interactive) => {
                 with_preflight(", whose exit code is not the answer; leave one of them out")
             }

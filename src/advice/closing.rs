@@ -27,6 +27,8 @@ pub(crate) struct RunbookRequest<'a> {
     pub(crate) choices: &'a TypedChoices,
     /// Whether the preflight check would stop because required data was not read.
     pub(crate) lacks_data: bool,
+    /// The nodes for which a waiver accepts that kubeadm refuses their version.
+    pub(crate) forced_nodes: &'a BTreeSet<String>,
     /// The nodes that lack a kube-proxy, and so fail the closing check.
     pub(crate) without_kube_proxy: Vec<String>,
 }

@@ -50,9 +50,7 @@ impl TemplateConditions {
             ("several-hops", hops.count() > 1),
             (
                 "talos-kubelets-follow",
-                plan.finish_nodes
-                    && !cluster.has_node_with_unsupported_os()
-                    && nodes().all(|node| !node.excluded),
+                platforms::talos::dry_run_checks_workers(inventory, plan.finish_nodes),
             ),
             ("excluded", nodes().any(|node| node.excluded)),
             (

@@ -176,38 +176,47 @@ pub(super) fn upgrade_task_per_server(
     drafts
 }
 
-/// Adds a note if `kubeadm upgrade apply` would refuse a kubelet that is too old at this point, which it also does at the
-/// version that runs.
+/// Adds the notes on the kubelets that `kubeadm upgrade apply` would refuse at this point of the plan, which it also does at
+/// the version that runs.
 fn note_refusal_of_old_kubelets(
     draft: &mut TaskDraft,
     cluster: &SimulatedCluster<'_>,
     script: &mut RunbookWriter,
     step: &Step,
 ) {
-    let is_strict = step.to <= kubeadm::LAST_STRICT_MINOR;
+    let (oldest, is_strict) = (
+        kubeadm::oldest_kubelet_accepted(step.to),
+        step.to <= kubeadm::LAST_STRICT_MINOR,
+    );
+    let reported = |node: usize| cluster.node(node).kubelet.raw.as_deref();
+    let refused_today =
+        (0..cluster.inventory.nodes.len()).filter(|&it| kubeadm::refuses_kubelet(reported(it), step.to));
+    // Whoever accepts the refusal of a node leaves it as it is, whatever the plan says.
+    let (forced, open): (Vec<usize>, Vec<usize>) =
+        refused_today.partition(|&node| script.forced_nodes.contains(&cluster.node(node).name));
+    let (unplanned, mut old): (Vec<usize>, Vec<usize>) = open.into_iter().partition(|&node| {
+        cluster.node(node).virtual_node.is_some() || kubeadm::parse_kubelet_minor(reported(node)).is_none()
+    });
     if is_strict && step.kind == StepKind::Hop && step.from < step.to {
-        if (cluster.non_virtual_nodes()).any(|node| cluster.node_has_not_reached(node, step.from)) {
+        if old
+            .drain(..)
+            .any(|node| cluster.node_has_not_reached(node, step.from))
+        {
             draft.add_note(kubeadm::REFUSES_OLD_KUBELETS, [("from", step.from.to_string())]);
         }
-        return;
+    } else {
+        // The checks before the steps name the excluded nodes that are too old by the policy, but not by the strict limit.
+        old.retain(|&node| {
+            (is_strict || !cluster.node(node).excluded)
+                && (cluster.kubelet_minor_after_planned_steps(node)).is_some_and(|own| own < oldest)
+        });
     }
-    let oldest = kubeadm::oldest_kubelet_accepted(step.to);
-    let is_old = |&node: &usize| {
-        cluster
-            .kubelet_minor_after_planned_steps(node)
-            .is_some_and(|own| own < oldest)
-    };
-    // The checks before the steps name the excluded nodes that are too old by the policy, but not by the strict limit.
-    let is_unnamed = |&node: &usize| is_strict || !cluster.node(node).excluded;
-    let old: Vec<usize> = cluster
-        .non_virtual_nodes()
-        .filter(is_unnamed)
-        .filter(is_old)
-        .collect();
     let (servers, workers): (Vec<usize>, _) = old.into_iter().partition(|&node| cluster.is_server(node));
     for (note, word, nodes) in [
         (kubeadm::REFUSES_WORKERS, "workers", workers),
         (kubeadm::REFUSES_SERVERS, "servers", servers),
+        (kubeadm::REFUSES_UNPLANNED, "unplanned", unplanned),
+        (kubeadm::NEEDS_FORCE, "forced", forced),
     ] {
         if !nodes.is_empty() {
             let names = script.node_names_as_markdown(cluster, &nodes);

@@ -54,6 +54,8 @@ pub(super) struct RunbookWriter {
     pub(super) access: ClusterAccess,
     /// The flags with which the preflight check selects this runbook's plan.
     flags_of_plan: RunFlags,
+    /// The nodes for which a waiver accepts that kubeadm refuses their version.
+    pub(super) forced_nodes: BTreeSet<String>,
     /// The values of placeholders that the kubeconfig, the nodes or the flags show, such as `{cluster}` and `{region}`.
     shown: BTreeMap<&'static str, String>,
     releases: ReleaseChooser,
@@ -101,6 +103,7 @@ impl RunbookWriter {
             platform: cluster.platform,
             access: access.clone(),
             flags_of_plan: request.flags_of_plan.clone(),
+            forced_nodes: request.forced_nodes.clone(),
             shown,
             releases: ReleaseChooser::new(inventory, goal),
             conditions,

@@ -69,8 +69,8 @@ mod tests {
 
     /// The words whose value the code of a task puts into its draft.
     const TASK_WORDS: &str = "awaited before choice component config-maps container control-plane control-plane-object \
-        etcd from group host hosts label left-out limit lockstep minors node-patterns nodes oldest others owner planned \
-        policy-of-kubeadm previous question release-notes repository rest running servers skipped skipping too-new tools typed unemulated why \
+        etcd forced from group host hosts label left-out limit lockstep minors node-patterns nodes oldest others owner planned \
+        policy-of-kubeadm previous question release-notes repository rest running servers skipped skipping too-new tools typed unemulated unplanned why \
         workers workload";
 
     /// The code without comments of each file in this folder of `src`, apart from the `skipped` file.

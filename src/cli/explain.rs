@@ -9,6 +9,7 @@ use super::message::Failure;
 use super::{output, request, sources, usage};
 use crate::ci_commands::{CiCommandEscapes, escape_ci_runner_commands};
 use crate::policy::rules;
+use crate::policy::waivers::STEP_REFUSED;
 use crate::typed_words::correction_for_typo;
 use crate::{render, risks};
 
@@ -38,7 +39,7 @@ pub(super) fn run_explain_command(
             ));
         }
         None | Some("rules" | "risks") => render::explain::list(&style, &mut text),
-        Some("waivers") => render::explain::waivers(&style, &mut text),
+        Some("waivers" | STEP_REFUSED) => render::explain::waivers(&style, &mut text),
         Some("policy-file") => render::explain::write_policy_file_explanation(&style, &mut text),
         Some(key) if render::explain::is_known_platform_name(key) => {
             render::explain::write_platform_explanation(key, &style, &mut text)

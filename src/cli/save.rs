@@ -13,9 +13,9 @@ use super::{output, request, sources};
 use crate::ci_commands::{CiCommandEscapes, CiCommandEscapingWriter};
 use crate::collect::save;
 use crate::collect::save::is_output_of_save_command;
-use crate::inventory::component_pod::is_autoscaler_or_etcd_pod;
 use crate::inventory::daemon_set::read_gaps_that_affect_report;
 use crate::inventory::gap::GapReason;
+use crate::inventory::risk_pods::is_kept_only_for_risks;
 use crate::render::{escape, sentences};
 
 /// The arguments of `kubectl skew save`.
@@ -79,7 +79,7 @@ pub(super) fn save_cluster_dump(
         .pods
         .items()
         .iter()
-        .filter(|pod| !is_autoscaler_or_etcd_pod(pod));
+        .filter(|pod| !is_kept_only_for_risks(pod));
     let pods = sentences::count_with_noun(pods.count(), "component pod");
     let share = if redact {
         "names are replaced by stand-ins, so it is safe to share"

@@ -84,6 +84,16 @@ pub enum AssumeError {
         "{0} is a component, and only nodes can be excluded; write node/NAME, pool/NAME or a KEY=VALUE label"
     )]
     NotNodes(Component),
+    /// With `--preflight`, the assumption differs from a version that was read.
+    #[error(
+        "{} runs {read}, not {assumed}; with --preflight, an assumption only fills in versions that could not be read",
+        .what.escape_debug()
+    )]
+    Contradiction {
+        what: String,
+        read: Minor,
+        assumed: Minor,
+    },
 }
 
 impl FromStr for Assumption {
@@ -112,8 +122,26 @@ impl FromStr for Assumption {
 
 /// Applies the assumptions in their order, and returns what each of them changed.
 pub fn assume(
+    inventory: Inventory,
+    assumptions: &[Assumption],
+) -> Result<(Inventory, Vec<Assumed>), AssumeError> {
+    apply_assumptions(
+        inventory,
+        assumptions,
+        |inventory, selector, minor| match selector {
+            NodeSelector::Component(component) => {
+                Ok(assume_minor_for_component(inventory, *component, minor))
+            }
+            _ => assume_minor_on_selected_nodes(inventory, selector, minor),
+        },
+    )
+}
+
+/// Applies each assumption with `apply`, and then derives again what depends on the versions.
+pub(super) fn apply_assumptions(
     mut inventory: Inventory,
     assumptions: &[Assumption],
+    apply: fn(&mut Inventory, &NodeSelector, Minor) -> Result<ChangedNodes, AssumeError>,
 ) -> Result<(Inventory, Vec<Assumed>), AssumeError> {
     if assumptions.is_empty() {
         return Ok((inventory, Vec::new()));
@@ -122,12 +150,7 @@ pub fn assume(
     let mut answered = apiserver_minors_from_version_endpoint(&inventory);
     let mut assumed = Vec::new();
     for Assumption { selector, minor } in assumptions {
-        let nodes = match selector {
-            NodeSelector::Component(component) => {
-                assume_minor_for_component(&mut inventory, *component, *minor)
-            }
-            _ => assume_minor_on_selected_nodes(&mut inventory, selector, *minor)?,
-        };
+        let nodes = apply(&mut inventory, selector, *minor)?;
         let nodes = nodes.ok_or_else(|| no_match_error(&inventory, selector))?;
         assumed.push(Assumed {
             selector: selector.to_string(),
@@ -210,7 +233,7 @@ pub(super) type ChangedNodes = Option<BTreeSet<String>>;
 
 /// Applies `change` to the nodes that match a selector, and returns their names. Virtual nodes are skipped; it is an
 /// error if only such nodes match.
-fn change_selected_nodes(
+pub(super) fn change_selected_nodes(
     inventory: &mut Inventory,
     selector: &NodeSelector,
     mut change: impl FnMut(&mut Node),
@@ -333,7 +356,7 @@ fn assume_minor_for_component(inventory: &mut Inventory, component: Component, m
         }
     };
     if touched.is_some() {
-        inventory.gaps.retain(|gap| gap.component() != Some(component));
+        drop_gaps_of_assumed_component(inventory, component);
     }
     touched
 }
@@ -343,28 +366,38 @@ fn assume_minor_for_component(inventory: &mut Inventory, component: Component, m
 fn assume_apiserver_minor_returning_nodes(inventory: &mut Inventory, minor: Minor) -> BTreeSet<String> {
     let touched = assume_minor_for_instances(inventory, Component::KubeApiserver, minor);
     let touched = touched.unwrap_or_else(|| {
-        inventory.instances.push(Instance {
-            component: Component::KubeApiserver,
-            name: Component::KubeApiserver.name().to_owned(),
-            node: None,
-            version: Some(Version::of_minor(minor)),
-            emulated: None,
-            from: InstanceSource::Assumed,
-            image: None,
-            judged: true,
-        });
+        add_assumed_apiserver(inventory, minor);
         BTreeSet::new()
     });
-    // Once all apiservers are assumed, neither an answer of `/version` nor their number is needed.
-    inventory
-        .gaps
-        .retain(|gap| !matches!(gap.skipped(), Some(Resource::Version | Resource::Leases)));
     inventory.min_compatibility = None;
     inventory.compatibility_reported_by.clear();
     for binding in (inventory.nodes.iter_mut()).filter_map(|node| node.binding.as_mut()) {
         binding.apiserver = Some(minor);
     }
     touched
+}
+
+/// Adds an instance that stands for all kube-apiservers that were not seen.
+pub(super) fn add_assumed_apiserver(inventory: &mut Inventory, minor: Minor) {
+    inventory.instances.push(Instance {
+        component: Component::KubeApiserver,
+        name: Component::KubeApiserver.name().to_owned(),
+        node: None,
+        version: Some(Version::of_minor(minor)),
+        emulated: None,
+        from: InstanceSource::Assumed,
+        image: None,
+        judged: true,
+    });
+}
+
+/// Removes the failed reads that could only have shown versions of this component. For kube-apiserver, those include the
+/// answer of `/version` and the number of instances.
+pub(super) fn drop_gaps_of_assumed_component(inventory: &mut Inventory, component: Component) {
+    inventory.gaps.retain(|gap| match gap.skipped() {
+        Some(Resource::Version | Resource::Leases) => component != Component::KubeApiserver,
+        _ => gap.component() != Some(component),
+    });
 }
 
 fn assume_minor_for_instances(inventory: &mut Inventory, component: Component, minor: Minor) -> ChangedNodes {
@@ -403,12 +436,12 @@ fn set_kubelet_minor(node: &mut Node, minor: Minor) {
     node.kubelet.version = Some(Version::of_minor(minor));
 }
 
-fn set_proxy_minor(proxy: &mut KubeProxy, minor: Minor) {
+pub(super) fn set_proxy_minor(proxy: &mut KubeProxy, minor: Minor) {
     proxy.version = Some(Version::of_minor(minor));
     proxy.unread = None;
 }
 
-fn set_instance_minor(instance: &mut Instance, minor: Minor) {
+pub(super) fn set_instance_minor(instance: &mut Instance, minor: Minor) {
     instance.version = Some(Version::of_minor(minor));
     instance.emulated = None;
     instance.from = InstanceSource::Assumed;
@@ -417,7 +450,7 @@ fn set_instance_minor(instance: &mut Instance, minor: Minor) {
 
 /// Removes the kube-proxies that got a version from `--assume` or a simulated upgrade from the list of pods with an
 /// unknown version. Pods that have ended stay, because nothing runs there.
-fn remove_assumed_proxies_from_unread_pods(inventory: &mut Inventory) {
+pub(super) fn remove_assumed_proxies_from_unread_pods(inventory: &mut Inventory) {
     let read: BTreeSet<(&str, Option<&str>)> = inventory
         .nodes
         .iter()

@@ -8,7 +8,7 @@ use super::component::{Component, Instance};
 use super::details::PodAndOperatorDetails;
 use super::extras::Extras;
 use super::gap::{Gap, UnreadPod};
-use super::node::{KubeProxy, Node, NodeStanding};
+use super::node::{KubeProxy, Node, NodeStanding, VirtualNode};
 use super::observed::{Connections, Origin};
 use super::platform::{Detected, Platform};
 use super::read_gap::Resource;
@@ -140,6 +140,11 @@ impl Inventory {
     pub(crate) fn has_apiserver_on_node(&self) -> bool {
         let mut instances = self.instances.iter();
         instances.any(|it| it.component == Component::KubeApiserver && it.node.is_some())
+    }
+
+    /// Whether this is a vcluster with only fake Nodes. No kubelet talks to it, so there is none to check.
+    pub(crate) fn has_only_fake_nodes(&self) -> bool {
+        !self.nodes.is_empty() && (self.nodes.iter()).all(|it| it.virtual_node == Some(VirtualNode::Vcluster))
     }
 
     /// Whether a provider runs the control plane.

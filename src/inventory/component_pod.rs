@@ -3,8 +3,8 @@
 
 use super::command::runs_other_program_than;
 use super::component::{Component, DaemonSetOutsideKubeSystem, NamespaceKind};
-use super::image::{ImageContent, ImageReference, autoscaler_image};
-use super::observed::{Meta, ObservedContainer, ObservedPod};
+use super::image::{ImageContent, ImageReference};
+use super::observed::{ObservedContainer, ObservedPod};
 
 /// Whether a pod may run a Kubernetes component, going by its namespace, name, labels and images. Other pods are dropped
 /// while a list is decoded.
@@ -64,23 +64,6 @@ pub(crate) fn proxy_or_cloud_manager_named_by(container: &ObservedContainer) -> 
 pub(crate) fn runs_other_program_in_component_image(container: &ObservedContainer) -> bool {
     proxy_or_cloud_manager_in_image(&image_reference(container))
         .is_some_and(|it| runs_other_program_than(&container.arguments, it))
-}
-
-/// Whether a pod is a member of the cluster's etcd. A workload's pod with the label `component=etcd`, such as a backup,
-/// is not a member.
-pub(crate) fn is_etcd_member_pod(meta: &Meta, hosted_namespace: Option<&str>) -> bool {
-    meta.label("component") == Some("etcd")
-        && meta.owner.as_ref().is_none_or(|owner| owner.kind == "Node")
-        && matches!(
-            NamespaceKind::of(meta.namespace.as_deref(), hosted_namespace),
-            NamespaceKind::System
-        )
-}
-
-/// Whether a pod is cluster-autoscaler or a member of etcd. The skew policy covers neither; they are kept only to check
-/// upgrade risks.
-pub(crate) fn is_autoscaler_or_etcd_pod(pod: &ObservedPod) -> bool {
-    autoscaler_image(pod).is_some() || is_etcd_member_pod(&pod.meta, None)
 }
 
 /// Whether an OpenShift pod only ran a task for the component. Dozens of them remain after they have ended.

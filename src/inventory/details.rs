@@ -14,6 +14,7 @@ use super::observed::{
     Observed, ObservedContainer, ObservedOperator, ObservedPod, lease_liveness_by_host, non_empty,
 };
 use super::reading::RunState;
+use super::risk_pods;
 use super::static_pods::StaticPods;
 use super::version::Minor;
 use crate::platforms::apiserver_argument_kept_by_redaction;
@@ -40,6 +41,10 @@ pub struct PodAndOperatorDetails {
     pub(crate) operators: Vec<UnhealthyOperator>,
     /// The minor of each cluster-autoscaler that runs.
     pub(crate) autoscalers: Vec<Minor>,
+    /// Whether the ingress-nginx that RKE2 ships is installed.
+    pub(crate) has_rke2_ingress_nginx: bool,
+    /// The pods of cloud-controller-managers that have no node, each with its image; sorted.
+    pub(super) unscheduled_managers: Vec<(UnhealthyContainer, Option<String>)>,
 }
 
 impl PodAndOperatorDetails {
@@ -62,6 +67,13 @@ impl PodAndOperatorDetails {
             .flat_map(ObservedContainer::argument_words);
         let managers =
             (component_pods.iter()).filter(|(_, claim)| claim.component == Component::CloudControllerManager);
+        let unscheduled = managers.clone().filter_map(|(pod, claim)| {
+            let own = claim.container?;
+            (!pod.meta.deleting && RunState::of_container(pod, Some(own)) == RunState::Unscheduled)
+                .then(|| (UnhealthyContainer::of_pending_pod(pod, own), own.image.clone()))
+        });
+        let mut unscheduled_managers: Vec<_> = unscheduled.collect();
+        unscheduled_managers.sort();
         let outside = managers.filter_map(|(pod, _)| {
             Some((
                 pod.meta.name.as_str().into(),
@@ -84,6 +96,8 @@ impl PodAndOperatorDetails {
             lease_liveness_by_host: lease_liveness_by_host(observed.leases.items()),
             operators,
             autoscalers: pods.iter().filter_map(running_autoscaler_minor).collect(),
+            has_rke2_ingress_nginx: hosted.is_none() && pods.iter().any(risk_pods::shows_rke2_ingress_nginx),
+            unscheduled_managers,
         }
     }
 

@@ -107,6 +107,8 @@ pub enum GapReason {
     OperatorMissing {
         component: Component,
     },
+    /// A dump of OpenShift with a hosted control plane has no ClusterOperators, so their health is unknown.
+    NoOperatorsInDump,
     /// No kube-apiserver reported a minCompatibility, which a rollback needs.
     CompatibilityUnreported {
         apiservers: Vec<String>,
@@ -292,6 +294,7 @@ impl GapReason {
             | Self::HostedNodes
             | Self::NoNodeToJudge { .. }
             | Self::NoPods { .. }
+            | Self::NoOperatorsInDump
             | Self::NoComponentPods { .. } => None,
         }
     }
@@ -303,7 +306,7 @@ impl GapReason {
             Self::NoNodes | Self::HostedNodes | Self::NoNodeToJudge { .. } => Some(Resource::Nodes),
             Self::NoPods { .. } | Self::NoComponentPods { .. } => Some(Resource::Pods),
             Self::NoServerVersion { .. } => Some(Resource::Version),
-            Self::OperatorMissing { .. } => Some(Resource::ClusterOperators),
+            Self::OperatorMissing { .. } | Self::NoOperatorsInDump => Some(Resource::ClusterOperators),
             _ => None,
         }
     }
@@ -329,7 +332,7 @@ impl GapReason {
         match self {
             Self::Read(gap) => gap.makes_verdict_unknown(),
             Self::FewerApiservers { counted, .. } => *counted == ApiserverCountSource::PodsAndNodes,
-            Self::ManagerNotSeen { .. } | Self::OperatorProgressing { .. } => false,
+            Self::ManagerNotSeen { .. } | Self::OperatorProgressing { .. } | Self::NoOperatorsInDump => false,
             // A kube-apiserver also answers `/version`; the versions of a vendor's kube-proxy are only disclosed.
             Self::OperatorVersionMissing { component } => *component != Component::KubeApiserver,
             Self::PodsUnread { pods, .. } => pods.iter().any(|pod| pod.required),

@@ -52,7 +52,7 @@ pub(super) fn derive_gaps_from_inventory(inventory: &Inventory) -> Vec<Gap> {
 
 fn gap_if_all_nodes_virtual_or_excluded(inventory: &Inventory) -> Option<GapReason> {
     let is_none = !inventory.nodes.is_empty() && !inventory.nodes.iter().any(Node::is_judged);
-    is_none.then(|| GapReason::NoNodeToJudge {
+    (is_none && !inventory.has_only_fake_nodes()).then(|| GapReason::NoNodeToJudge {
         excluded: inventory.nodes.iter().any(|node| node.excluded),
     })
 }

@@ -1,7 +1,7 @@
 //! The evidence that a container or a ClusterOperator is unhealthy.
 
 use super::gap::{UnreadPod, WhyUnread};
-use super::observed::{ObservedContainer, ObservedPod};
+use super::observed::{ContainerStatus, ObservedContainer, ObservedPod};
 use super::read_gap::trimmed_excerpt_if_not_empty;
 use super::reading::RunState;
 
@@ -11,6 +11,9 @@ const STARTING: [&str; 2] = ["ContainerCreating", "PodInitializing"];
 /// The texts that take the place of a reason if a pod has not started the container (`PENDING`), or has ended (`ENDED`).
 const PENDING: &str = "Pending";
 const ENDED: &str = "its pod has ended";
+
+/// What stands before the reason of an init container that keeps a container from starting, as in kubectl's table.
+const INIT: &str = "Init:";
 
 /// The reasons that kubelets and runtimes give for a container that has failed or exited.
 const FAILING: [&str; 15] = [
@@ -40,6 +43,16 @@ fn status_reason_if_one_word(text: &str) -> Option<String> {
     (is_word && (1..=128).contains(&text.len())).then(|| text.to_owned())
 }
 
+/// Whether a container with this status crashes again and again, or cannot be started. A single exit, as at a reboot, is
+/// neither. Between two runs of a crash loop, the reason may be that of the last exit.
+fn is_lasting_failure(reason: &str, restarts: u32) -> bool {
+    match reason {
+        "Completed" | "ContainerStatusUnknown" => false,
+        "Error" | "OOMKilled" => restarts > 0,
+        _ => FAILING.contains(&reason),
+    }
+}
+
 /// A container that is not running, or not ready.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NotRunningStatus {
@@ -53,9 +66,21 @@ impl NotRunningStatus {
         }
     }
 
+    /// Takes the reason of an init container that crashes again and again or cannot start, if this container waits for it.
+    pub(crate) fn blame_init_container(&mut self, init: &ContainerStatus) {
+        let reason = init.not_running.as_ref().and_then(|it| it.reason.as_deref());
+        if let Some(reason) = reason.filter(|it| is_lasting_failure(it, init.restarts))
+            && self.reason.as_deref().is_some_and(|own| STARTING.contains(&own))
+        {
+            self.reason = Some(format!("{INIT}{reason}"));
+        }
+    }
+
     /// Replaces a reason that Kubernetes is not known to give by `Unknown`, so that the value is safe to share.
     pub(crate) fn with_unknown_reason_redacted(mut self) -> Self {
-        let is_known = |reason: &str| STARTING.contains(&reason) || FAILING.contains(&reason);
+        let is_known = |reason: &str| {
+            STARTING.contains(&reason) || FAILING.contains(&reason.strip_prefix(INIT).unwrap_or(reason))
+        };
         if let Some(reason) = self.reason.as_mut().filter(|reason| !is_known(reason)) {
             "Unknown".clone_into(reason);
         }
@@ -103,7 +128,13 @@ impl UnhealthyContainer {
         pod: &ObservedPod,
         container: &ObservedContainer,
     ) -> Option<Self> {
-        let pending = || Self {
+        let never_ran = RunState::of_container(pod, Some(container)) == RunState::NeverRun;
+        Self::from_status_if_unhealthy(pod, container)
+            .or_else(|| never_ran.then(|| Self::of_pending_pod(pod, container)))
+    }
+
+    pub(super) fn of_pending_pod(pod: &ObservedPod, container: &ObservedContainer) -> Self {
+        Self {
             pod: pod.meta.name.clone(),
             is_template: false,
             namespace: pod.meta.namespace.clone(),
@@ -111,9 +142,7 @@ impl UnhealthyContainer {
             reason: Some(PENDING.to_owned()),
             restarts: 0,
             has_log: false,
-        };
-        let never_ran = RunState::of_container(pod, Some(container)) == RunState::NeverRun;
-        Self::from_status_if_unhealthy(pod, container).or_else(|| never_ran.then(pending))
+        }
     }
 
     /// Describes the container of a pod that shows no version because the container never ran, or the pod has ended.
@@ -134,14 +163,10 @@ impl UnhealthyContainer {
         }
     }
 
-    /// Whether the container crashes again and again, or cannot be started. A single exit, as at a reboot, is neither.
-    /// Between two runs of a crash loop, the reason may be that of the last exit.
+    /// Whether the container, or an init container before it, crashes again and again or cannot be started.
     pub(crate) fn is_crash_looping_or_cannot_start(&self) -> bool {
-        match self.reason.as_deref() {
-            None | Some("Completed" | "ContainerStatusUnknown") => false,
-            Some("Error" | "OOMKilled") => self.restarts > 0,
-            Some(reason) => FAILING.contains(&reason),
-        }
+        (self.reason.as_deref())
+            .is_some_and(|it| it.starts_with(INIT) || is_lasting_failure(it, self.restarts))
     }
 
     pub(super) fn cannot_pull_image(&self) -> bool {

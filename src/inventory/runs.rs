@@ -7,6 +7,7 @@ use super::component::Component;
 use super::extras::Controller;
 use super::gap::WhyUnread;
 use super::health::UnhealthyContainer;
+use super::image::ImageReference;
 use super::read_gap::Resource;
 use super::selector::NodeSelector;
 use super::static_pods::MissingStaticPods;
@@ -127,7 +128,8 @@ impl<'a> ClusterHealth<'a> {
         self.why_node_or_container_is_down(Some(&node.name), Some(pod))
     }
 
-    /// Why this instance does not run. A pod that has been replaced, or whose worker is leaving, need not.
+    /// Why this instance does not run. A pod that has been replaced, or whose worker is leaving, need not, unless it
+    /// is [stranded](Self::stranded_cloud_managers).
     pub(crate) fn why_instance_is_down(&self, instance: &Instance) -> Option<DownReason> {
         if instance
             .node
@@ -143,9 +145,38 @@ impl<'a> ClusterHealth<'a> {
         )
     }
 
+    /// The pods of cloud-controller-managers that have no node or are down on a leaving worker, while no other pod of the same
+    /// manager runs; each with its name and its node. Such a pod may need a cordoned node, so a wait that can come before an
+    /// uncordon must not ask for it.
+    pub(crate) fn stranded_cloud_managers(&self) -> Vec<(&'a String, Option<&'a String>, DownReason)> {
+        let program = |image: &'a Option<String>| image.as_deref().map(|it| ImageReference::parse(it).name());
+        let (mut running, mut down) = (Vec::new(), Vec::new());
+        for own in
+            (self.inventory.instances.iter()).filter(|it| it.component == Component::CloudControllerManager)
+        {
+            let container = self.unhealthy_or_pending_container(own.component, &own.name);
+            match self.why_node_or_container_is_down(own.node.as_deref(), container) {
+                None => running.push(program(&own.image)),
+                Some(why) if own.node.as_deref().is_some_and(|it| self.leaving.contains(it)) => {
+                    down.push((program(&own.image), (&own.name, own.node.as_ref(), why)));
+                }
+                Some(_) => {}
+            }
+        }
+        for (own, image) in &self.inventory.details.unscheduled_managers {
+            down.push((
+                program(image),
+                (&own.pod, None, DownReason::Container(own.clone())),
+            ));
+        }
+        let stranded = down.into_iter().filter(|(program, _)| !running.contains(program));
+        stranded.map(|(_, pod)| pod).collect()
+    }
+
     /// The members of etcd that do not run or have no vote, each with its name and its node.
     pub(crate) fn down_etcd_members(&self) -> Vec<(&'a String, Option<&'a String>, DownReason)> {
-        let pods = self.inventory.details.static_pods.etcd.iter().filter_map(|it| {
+        let all = &self.inventory.details.static_pods;
+        let pods = all.etcd.iter().chain(&all.wrapped_etcd).filter_map(|it| {
             let down = self.why_node_or_container_is_down(it.node.as_deref(), it.unwell.as_ref())?;
             Some((&it.pod, it.node.as_ref(), down))
         });

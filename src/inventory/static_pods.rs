@@ -5,12 +5,13 @@
 use std::collections::BTreeSet;
 
 use super::component::Component;
-use super::component_pod::{ComponentInPod, is_etcd_member_pod};
+use super::component_pod::ComponentInPod;
 use super::health::UnhealthyContainer;
 use super::image::ImageReference;
-use super::observed::{ObservedPod, non_empty};
+use super::observed::{Meta, ObservedPod, non_empty};
 use super::platform::Platform;
 use super::read_gap::Resource;
+use super::risk_pods::{is_etcd_member_pod, is_wrapped_etcd_pod};
 use super::{BindingKind, Inventory, Node};
 use crate::platforms::{Source, SourcedHint, kubeadm, rke2};
 
@@ -29,6 +30,9 @@ pub(crate) struct StaticPods {
     present: BTreeSet<(Component, Option<String>)>,
     /// The members of etcd, sorted.
     pub(crate) etcd: Vec<EtcdMember>,
+    /// The members that run inside another program, sorted. Only their health counts: the version of their image is not
+    /// etcd's, and a host has one for each of several clusters of etcd.
+    pub(super) wrapped_etcd: Vec<EtcdMember>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -59,10 +63,11 @@ impl StaticPods {
         hosted_namespace: Option<&str>,
     ) -> Self {
         let node = |pod: &ObservedPod| non_empty(pod.node.as_deref()).map(str::to_owned);
-        let members = all_pods
-            .iter()
-            .filter(|pod| is_etcd_member_pod(&pod.meta, hosted_namespace))
-            .map(|pod| {
+        let members = |is_member: fn(&Meta, Option<&str>) -> bool| {
+            let pods = all_pods
+                .iter()
+                .filter(|pod| is_member(&pod.meta, hosted_namespace));
+            let members = pods.map(|pod| {
                 let own = pod.containers.iter().min_by_key(|it| it.name != "etcd");
                 EtcdMember {
                     pod: pod.meta.name.clone(),
@@ -72,15 +77,21 @@ impl StaticPods {
                         .and_then(|container| UnhealthyContainer::if_unhealthy_or_never_run(pod, container)),
                 }
             });
-        let mut etcd: Vec<EtcdMember> = members.collect();
-        etcd.sort();
+            let mut members: Vec<EtcdMember> = members.collect();
+            members.sort();
+            members
+        };
         let present = component_pods.iter().filter(|(pod, claim)| {
             ON_EVERY_HOST.contains(&claim.component)
                 && !pod.has_ended()
                 && !is_etcd_member_pod(&pod.meta, hosted_namespace)
         });
         let present = present.map(|(pod, claim)| (claim.component, node(pod))).collect();
-        Self { present, etcd }
+        Self {
+            present,
+            etcd: members(is_etcd_member_pod),
+            wrapped_etcd: members(is_wrapped_etcd_pod),
+        }
     }
 
     /// The oldest version of etcd. Members whose image shows no version are ignored.

@@ -30,11 +30,15 @@ impl Error {
         Self { chain, hint: None }
     }
 
-    /// The error for a selector in `flag` that does not fit the cluster.
+    /// The error for a value of `flag` that does not fit the cluster.
     pub(super) fn for_unmatched_selector(flag: &str, error: &AssumeError) -> Self {
-        Self::new(flag)
-            .with_cause(error.to_string())
-            .hint("a selector is node/NAME, pool/NAME, a label KEY=VALUE, or with --assume a component")
+        let hint = match error {
+            AssumeError::Contradiction { .. } => {
+                "correct the version, or select only what was not read; for a what-if, leave --preflight out"
+            }
+            _ => "a selector is node/NAME, pool/NAME, a label KEY=VALUE, or with --assume a component",
+        };
+        Self::new(flag).with_cause(error.to_string()).hint(hint)
     }
 
     /// Adds a cause.

@@ -101,6 +101,9 @@ impl AdviceAndRiskInputs<'_> {
             inventory,
             exclude: &options.exclude,
             steps: plans.plan_including_patch_steps().map_or(&[], |plan| &plan.steps),
+            finishes_nodes: plans
+                .plan_including_patch_steps()
+                .is_some_and(|plan| plan.finish_nodes),
             advice,
             target: target.and_then(TargetAsked::hop),
             patch: rest

@@ -9,7 +9,7 @@ use super::risks::AdviceAndRiskInputs;
 use super::seen::ClusterToJudge;
 use super::snapshot::Snapshot;
 use crate::inventory::gap::Gap;
-use crate::inventory::{Inventory, assumption, gaps};
+use crate::inventory::{Inventory, assumption, filling, gaps};
 use crate::plan::rest::TargetProgress;
 use crate::plan::steps::Step;
 use crate::plan::walk;
@@ -67,7 +67,12 @@ impl ClusterToJudge {
             .gaps
             .iter()
             .any(Gap::is_required_and_hides_versions);
-        let (inventory, mut assumed) = assumption::assume(self.inventory, &options.assume)
+        let assume = if options.is_upgrade_preflight() {
+            filling::fill_unread_versions
+        } else {
+            assumption::assume
+        };
+        let (inventory, mut assumed) = assume(self.inventory, &options.assume)
             .map_err(|error| Error::for_unmatched_selector("--assume", &error))?;
         assumed.extend(walk::assumed(completed_steps));
         let mut inventory = walk::after(inventory, completed_steps);
@@ -87,7 +92,7 @@ impl ClusterToJudge {
         if let Some((names, rest)) = question.rollout.as_ref().zip(rest.as_ref()) {
             reject_rollout_matching_no_node(names, &rest.goal, &inventory, options)?;
         }
-        let (plans, assessment) = Plans::plan_and_add_finding_if_plan_stops(
+        let (plans, mut assessment) = Plans::plan_and_add_finding_if_plan_stops(
             rest.as_ref(),
             &inventory,
             &policy,
@@ -95,6 +100,8 @@ impl ClusterToJudge {
             assessment,
             flags,
         );
+        let refused = report::nodes_that_kubeadm_refuses(&inventory, plans.plan_including_patch_steps());
+        assessment.accepted.apply_waivers_to_refusal(&refused);
         let expects = options.expected_progress();
         let progress = UpgradeProgress::from_remaining_work_and_findings(
             rest,

@@ -67,6 +67,8 @@ pub(crate) struct EtcdUpgrade {
     pub(crate) needs: semver::Version,
     /// What happens in the upgrade if an etcd member is older than the version in `needs`.
     pub(crate) harm: &'static str,
+    /// Whether that harm has been seen, and is not only what etcd's guide says may happen.
+    pub(crate) has_failed: bool,
     pub(crate) source: Source,
 }
 
@@ -96,6 +98,7 @@ pub(super) static ETCD_3_6: EtcdUpgrade = EtcdUpgrade {
     from: 34,
     needs: semver::Version::new(3, 5, 26),
     harm: "etcd may lose its quorum",
+    has_failed: true,
     source: Source {
         url: "https://etcd.io/blog/2025/zombie_members_upgrade/",
         date: "2026-12-26",
@@ -106,6 +109,8 @@ pub(super) static ETCD_3_7: EtcdUpgrade = EtcdUpgrade {
     from: 37,
     needs: semver::Version::new(3, 6, 11),
     harm: "the upgrade to etcd 3.7 may fail",
+    // The guide names no failure, and the rolling upgrade from 3.6.8, which kubeadm 1.36 installs, works.
+    has_failed: false,
     source: Source {
         url: "https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/",
         date: "2026-12-27",

@@ -84,6 +84,18 @@ static ETCD: [EmbeddedEtcd; 1] = [EmbeddedEtcd {
     },
 }];
 
+/// The beginning of the names of k0smotron's controllers.
+pub(crate) const K0SMOTRON_PREFIX: &str = "kmc-";
+
+/// Whether a controller is a pod `kmc-CLUSTER-N` of k0smotron, whose etcd runs apart, with an image of its own.
+/// <https://github.com/k0sproject/k0smotron/blob/main/docs/update/hcp-autopilot.md>
+pub(crate) fn is_k0smotron_controller(name: &str) -> bool {
+    let ending = name
+        .strip_prefix(K0SMOTRON_PREFIX)
+        .and_then(|it| it.rsplit_once('-'));
+    ending.is_some_and(|(_, ordinal)| ordinal.parse::<u32>().is_ok())
+}
+
 pub(super) const LIMITS: PlatformLimits = PlatformLimits {
     name: "k0s",
     title: "k0s",

@@ -93,6 +93,20 @@ pub(crate) fn oldest_kubelet_accepted(to: Minor) -> Minor {
     to.older_by(if to <= LAST_STRICT_MINOR { 1 } else { 3 })
 }
 
+/// The minor that kubeadm reads from the kubelet version of a Node; `None` unless that is a semantic version. A what-if has
+/// only a minor, and stands for a version that kubeadm can read.
+pub(crate) fn parse_kubelet_minor(reported: Option<&str>) -> Option<u64> {
+    let text = reported?.trim();
+    let version = semver::Version::parse(text.strip_prefix('v').unwrap_or(text));
+    (version.ok().map(|it| it.minor)).or_else(|| text.strip_prefix("1.")?.parse().ok())
+}
+
+/// Whether `kubeadm upgrade apply` refuses to go to a minor beside a Node that reports this kubelet version. It reads every
+/// Node, and only `--force` overrides that.
+pub(crate) fn refuses_kubelet(reported: Option<&str>, to: Minor) -> bool {
+    parse_kubelet_minor(reported).is_none_or(|own| own < oldest_kubelet_accepted(to).number().into())
+}
+
 pub(crate) static HOSTS: NodeUpgrader = NodeUpgrader {
     name: "kubeadm host",
     // A vendor's build of the kubelet does not come from the packages of Kubernetes.
@@ -232,6 +246,10 @@ pub(crate) const REFUSES_OLD_KUBELETS: &str = "# Plan again with {policy-of-kube
 pub(crate) const REFUSES_WORKERS: &str = "# kubeadm refuses this `apply` while a worker's kubelet is older than {oldest}: {workers}. Replace or remove these nodes first, and then print the runbook again.";
 
 pub(crate) const REFUSES_SERVERS: &str = "# kubeadm refuses this `apply` while a control plane node's kubelet is older than {oldest}: {servers}. First drain each, upgrade its kubelet and uncordon it, one node at a time. Then print the runbook again.";
+
+pub(crate) const REFUSES_UNPLANNED: &str = "# kubeadm reads the kubelet version of every Node, even a virtual one. It refuses this `apply` while one is older than {oldest} or cannot be parsed: {unplanned}. Correct or remove these Nodes first, and then print the runbook again.";
+
+pub(crate) const NEEDS_FORCE: &str = "# Add `--force` to `kubeadm upgrade apply` below: a waiver accepts that kubeadm refuses the kubelet version of {forced}. That flag also overrides kubeadm's other version checks that can be skipped.";
 
 pub(crate) static WORKER: TaskTemplate = command_template(
     Rehearsal,

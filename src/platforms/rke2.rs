@@ -56,7 +56,7 @@ const PLAIN: PlatformSpec = PlatformSpec {
     ), MinorNote::new(
         38,
         "# **Finish the migration to Traefik.** RKE2 1.38 removes ingress-nginx, so [migrate](https://docs.rke2.io/reference/ingress_migration) before that step.
-# A server of 1.38 does not start while `ingress-controller` names `ingress-nginx`, or while the variable `RKE_INGRESS_CONTROLLER` is set: its name is now `RKE2_INGRESS_CONTROLLER`.",
+# A server of 1.38 does not start while `ingress-nginx` is the only value of `ingress-controller`, or while the variable `RKE_INGRESS_CONTROLLER` is set: its name is now `RKE2_INGRESS_CONTROLLER`.",
     )],
     before_any_host: &[general::RESTARTS_CONTAINERS],
     release_notes: Some(ReleaseNotes {

@@ -11,6 +11,7 @@ use super::template::{
     AFTER_BACKUP, ChecklistTopic, Precautions, SpecialProcedure, TaskScope, TaskTemplate, command_template,
 };
 use super::upgrader::{BY_HAND, KeptByUpgrade, LINUX, NodeUpgrader};
+use crate::inventory::Inventory;
 
 pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     name: "talos",
@@ -111,6 +112,14 @@ static DRY_RUN: TaskTemplate = command_template(
 talosctl --nodes {address} upgrade-k8s{talos-from} --to {version}{unless:talos-kubelets-follow| --upgrade-kubelet=false} --dry-run",
 )
 .marked_as_dry_run_or_diff();
+
+/// Whether the dry run before a control plane upgrade includes the workers, in a plan that `finishes_nodes`. talosctl can
+/// leave out all of them, or none.
+pub(crate) fn dry_run_checks_workers(inventory: &Inventory, finishes_nodes: bool) -> bool {
+    let platform = PlatformSpec::for_runbook(inventory);
+    let mut nodes = inventory.nodes.iter().filter(|node| node.virtual_node.is_none());
+    finishes_nodes && nodes.all(|node| !node.excluded && !platform.cannot_upgrade_os_of(node))
+}
 
 pub(crate) static UPGRADE: TaskTemplate = command_template(
     Shell,

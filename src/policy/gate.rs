@@ -186,7 +186,7 @@ fn reason_for_first_missing_data(inventory: &Inventory, apiservers: Option<Apise
         });
     }
     let judged = || inventory.nodes.iter().filter(|node| node.is_judged());
-    if judged().next().is_none() {
+    if judged().next().is_none() && !inventory.has_only_fake_nodes() {
         return Some(GapReason::NoNodeToJudge {
             excluded: inventory.nodes.iter().any(|node| node.excluded),
         });

@@ -139,7 +139,11 @@ pub struct Acceptance {
     pub waivers: Vec<Accepted>,
     pub(crate) index: WaiverIndex,
     covered: BTreeMap<String, Coverage>,
+    forced_nodes: BTreeSet<String>,
 }
+
+/// The key with which a waiver accepts that kubeadm refuses an upgrade.
+pub(crate) const STEP_REFUSED: &str = "step-refused";
 
 /// How much of one finding or risk the waivers cover: all of it, or only some nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -240,7 +244,32 @@ impl Acceptance {
             waivers,
             index,
             covered,
+            forced_nodes: BTreeSet::new(),
         }
+    }
+
+    /// Applies the waivers with the key [`STEP_REFUSED`] to the nodes for which kubeadm refuses a step.
+    pub(crate) fn apply_waivers_to_refusal(&mut self, refused_nodes: &[String]) {
+        if refused_nodes.is_empty() {
+            return;
+        }
+        let (own, mut matching) = (
+            self.index.candidates_for_risk(STEP_REFUSED),
+            WaiverMatcher::of(&mut self.waivers),
+        );
+        let Coverage { is_whole, nodes } =
+            matching.record_matches_and_return_coverage(&own, refused_nodes, &[]);
+        matching.write_matches_into_waivers();
+        self.forced_nodes = if is_whole {
+            refused_nodes.iter().cloned().collect()
+        } else {
+            nodes
+        };
+    }
+
+    /// The nodes for which a waiver accepts that kubeadm refuses their version.
+    pub(crate) const fn forced_nodes(&self) -> &BTreeSet<String> {
+        &self.forced_nodes
     }
 
     /// Whether all of the finding is accepted, so that the gate ignores it.
@@ -266,6 +295,7 @@ const NOT_ASSESSED: [&str; 3] = ["versions", "target", "notAssessed"];
 fn state_if_key_cannot_be_waived(key: &str) -> Option<WaiverState> {
     match rules::named(key) {
         Some(rule) => (rule == &path::NO_LEGAL_PLAN).then_some(WaiverState::NotAcceptable),
+        None if key == STEP_REFUSED => None,
         None if NOT_ASSESSED.contains(&key) => Some(WaiverState::NotAcceptable),
         None => Some(WaiverState::UnknownKey),
     }

@@ -205,6 +205,11 @@ pub fn waivers(style: &Style, out: &mut dyn Write) -> io::Result<()> {
              still need it, such as one with --finish-nodes or --verify.",
         ),
         (
+            "kubeadm",
+            "The key step-refused accepts that kubeadm refuses an upgrade for the kubelet version of a node. --preflight \
+             then says GO, and you must add --force to kubeadm upgrade apply.",
+        ),
+        (
             "budgets",
             "To accept drain/disruption-budget only for some PodDisruptionBudgets (PDBs), list them under budgets, each \
              as NAMESPACE/NAME or NAMESPACE/*. If a risk names several PDBs, list them all. That risk is found with \

@@ -9,6 +9,7 @@ use crate::plan::steps::{Reason, Step};
 use crate::policy::evidence::{Evidence, Path};
 use crate::policy::gate::Gate;
 use crate::policy::verdict::Severity;
+use crate::policy::waivers::STEP_REFUSED;
 use crate::risks::{Risk, Unchecked};
 
 #[derive(Clone, Copy)]
@@ -47,7 +48,7 @@ impl<'a> GateFailureCause<'a> {
             Self::Left(_) | Self::AllLeaving => "not-done",
             Self::Gap(_) | Self::UnknownPatch(_) | Self::Drains(_) => "not-assessed",
             Self::Risk(risk) => risk.key(),
-            Self::Refused(_) => "step-refused",
+            Self::Refused(_) => STEP_REFUSED,
             Self::StepFirst(step) => match step.reason {
                 Reason::BeforeHop { rule, .. } | Reason::MendToday { rule } => rule.key(),
                 _ => "not-done",
@@ -150,7 +151,9 @@ impl Judgement {
     /// Whether `--fail-on-risk` is among the reasons why the gate fails.
     pub(crate) fn gate_fails_by_fail_on_risk_flag(&self) -> bool {
         self.gate_failure_causes().any(|cause| match cause {
-            GateFailureCause::Risk(risk) => !(self.preflight.is_asked && self.stops_next_upgrade(risk)),
+            GateFailureCause::Risk(risk) => {
+                !(self.preflight.is_asked && self.stopping_part_of(risk).is_some())
+            }
             _ => matches!(cause, GateFailureCause::Drains(_)),
         })
     }

@@ -7,7 +7,7 @@ use super::gate_causes::GateFailureCause;
 use super::judgement::Judgement;
 use super::model::{FindingRow, Report};
 use crate::policy::waiver_index::CandidateWaivers;
-use crate::policy::waivers::{Accepted, WaiverState};
+use crate::policy::waivers::{Accepted, STEP_REFUSED, WaiverState};
 use crate::risks::Risk;
 
 /// In a run over several clusters, a report stores only the waivers that concern its cluster. This lets it still list all
@@ -137,6 +137,8 @@ impl Report {
             }
             GateFailureCause::Risk(risk) => (self.waiver_index.candidates_for_risk(risk.key()))
                 .positions_of_waivers_for_any_of(&risk.open_nodes, &risk.disruption_budget_names()),
+            GateFailureCause::Refused(own) => (self.waiver_index.candidates_for_risk(STEP_REFUSED))
+                .positions_of_waivers_for_any_of(&own.nodes, &[]),
             _ => BTreeSet::new(),
         });
         places.collect()

@@ -2,6 +2,7 @@
 
 use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source};
 use crate::inventory::Node;
+use crate::inventory::component::Component;
 use crate::inventory::runs::DownReason;
 
 pub(super) static CHECK: RiskCheck = RiskCheck {
@@ -10,9 +11,10 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
            running and ready. On kubeadm and Talos also: a control plane node has no pod of a component, although another \
            one has, or it has the other two. On kubeadm, also under Cluster API, and on RKE2: a node that should have an \
            etcd pod has none, although another one has. An incomplete list of pods is not used for \
-           either. Of etcd, only its static pods count here, and on k3s and RKE2 the Node condition EtcdIsVoter=False, \
-           but not its version or its quorum. A pod that is replaced, or whose worker is leaving, need not run. On k0s also: the Lease of a controller \
-           is released or stale.",
+           either. Of etcd, only its static pods count here, including those of kOps and of self-hosted Gardener, and on k3s \
+           and RKE2 the Node condition EtcdIsVoter=False, but not its version or its quorum. A pod that is replaced need not \
+           run. A cloud-controller-manager's pod need not run either if it has no node or its worker is leaving, as long as \
+           another pod of that manager runs. On k0s also: the Lease of a controller is released or stale.",
     why: "An upgrade restarts the control plane node by node, and needs the other nodes to serve meanwhile. kubeadm \
           refuses to start while a control plane node is NotReady. A static pod with a broken manifest does not fail: it \
           disappears.",
@@ -81,7 +83,9 @@ fn find_not_ready_control_plane(context: &RiskContext<'_>, found: &mut RiskColle
         .down_etcd_members()
         .into_iter()
         .map(|(_, node, down)| ("etcd", node, down));
-    for (name, node, down) in components.chain(members) {
+    let managers = runs.stranded_cloud_managers().into_iter();
+    let managers = managers.map(|(_, node, down)| (Component::CloudControllerManager.name(), node, down));
+    for (name, node, down) in components.chain(managers).chain(members) {
         let node = node.and_then(|name| inventory.node(name));
         let container = match down {
             DownReason::Container(container) => Some(container),

@@ -7,7 +7,7 @@ use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollect
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{InstanceSource, Node};
-use crate::platforms::{self, EmbeddedEtcd};
+use crate::platforms::{self, EmbeddedEtcd, k0s};
 use crate::policy::goal::RunningVersion;
 
 pub(super) static CHECK: RiskCheck = RiskCheck {
@@ -15,7 +15,8 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
     what: "A step of RKE2 or k3s brings the next minor version of etcd, and a server with the role etcd does not run the \
            release that must come first. etcd 3.6 comes with 1.34 and with late patches of 1.33 (reported from \
            1.33.11), and needs v1.33.7+rke2r3 or v1.33.7+k3s3, or the same builds of v1.32.11. etcd 3.7 comes with 1.37, \
-           and needs v1.36.2. On k0s with several controllers, 1.34 needs v1.33.8+k0s.1 or v1.32.12+k0s.1. On kubeadm \
+           and needs v1.36.2. On k0s with several controllers, 1.34 needs v1.33.8+k0s.1 or v1.32.12+k0s.1. That \
+           k0s uses etcd is a guess, and the controllers of k0smotron (kmc-CLUSTER-N) have none of their own. On kubeadm \
            with several members that show their version, a step runs kubeadm upgrade with 1.34 or newer while one runs a 3.5 \
            below 3.5.26, or with 1.37 or newer while one runs a 3.6 below 3.6.11. Kubespray brings etcd 3.6 with 1.35.",
     why: "Unless every member has run 3.5.26 before 3.6, members that were removed long ago can come back, and etcd \
@@ -24,7 +25,14 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
     remedy: "First upgrade the older servers to that release. If any server is already newer, leave it as it is, and \
              upgrade the older ones manually, one at a time. On kubeadm, first give every member that patch of etcd; \
              the report with --details says how.",
-    preflight: PreflightRule::ForAll(PreflightStop::OwnUpgrade),
+    preflight: PreflightRule::ByEvidence {
+        condition: "only before etcd 3.6, whose failure has been seen, and not while the upgrade is under way",
+        stop: |evidence| match evidence {
+            Evidence::EtcdPatch { etcd, .. } if etcd.upgrade.has_failed => PreflightStop::OwnUpgrade,
+            Evidence::KubeadmEtcd { upgrade, .. } if upgrade.has_failed => PreflightStop::OwnUpgrade,
+            _ => PreflightStop::Never,
+        },
+    },
     sources: || {
         let embedded = platforms::ALL.iter().flat_map(|spec| spec.embedded_etcd);
         let sources: BTreeSet<_> = embedded.flat_map(|it| [it.upgrade.source, it.source]).collect();
@@ -89,6 +97,7 @@ fn find_missing_patch_of_embedded_etcd(context: &RiskContext<'_>, found: &mut Ri
             needed,
             chosen_by,
             has_newer_server,
+            is_guess: distribution.has_control_nodes,
         };
         if distribution.has_control_nodes {
             for (host, version) in hosts_and_versions_of_k0s_controllers(context) {
@@ -123,7 +132,7 @@ fn releases_of_control_plane_and_etcd_hosts(context: &RiskContext<'_>) -> impl I
 }
 
 /// The host and the version of each running k0s controller. Empty unless there are several, because a single one often
-/// has no etcd.
+/// has no etcd. Those of k0smotron never have one.
 fn hosts_and_versions_of_k0s_controllers<'a>(context: &RiskContext<'a>) -> Vec<(&'a str, &'a Version)> {
     let instances = context
         .inventory
@@ -132,6 +141,7 @@ fn hosts_and_versions_of_k0s_controllers<'a>(context: &RiskContext<'a>) -> Vec<(
         .filter(|it| it.from == InstanceSource::ServerNode);
     let hosts: Vec<_> = instances
         .filter_map(|it| it.node.as_deref().zip(it.version.as_ref()))
+        .filter(|(host, _)| !k0s::is_k0smotron_controller(host))
         .collect();
     if hosts.len().max(context.inventory.extras.controllers.len()) > 1 {
         hosts

@@ -11,7 +11,7 @@ use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
 use crate::plan::steps::StepKind;
 use crate::platforms::talos::SUPPORT;
-use crate::platforms::{self, ImageEndOfSupport, ImageMarker, PlatformSpec, karpenter, kops};
+use crate::platforms::{self, ImageEndOfSupport, ImageMarker, PlatformSpec, karpenter, kops, talos};
 
 pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node-image/last-minor",
@@ -28,7 +28,12 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           kubelets too.",
     remedy: "Replace the pool by one with a newer image, or upgrade Talos first. For nodes of Karpenter or of AKS \
              auto-provisioning, change the image in their node class; on kOps, in their instance group.",
-    preflight: PreflightRule::ForAll(PreflightStop::OwnUpgrade),
+    preflight: PreflightRule::ByEvidence {
+        condition: "for the control plane upgrade whose step it concerns, unless that is under way. A worker of Talos \
+                    stops it only if talosctl checks the workers: the plan upgrades all nodes, each runs Talos, and none \
+                    is excluded",
+        stop: |_| PreflightStop::OwnUpgrade,
+    },
     sources: || {
         let ends = platforms::ALL.iter().flat_map(|spec| spec.image_ends);
         let hints = ends
@@ -47,6 +52,7 @@ fn find_node_images_losing_support(context: &RiskContext<'_>, found: &mut RiskCo
     let mut control_plane = context.non_virtual_nodes().filter(|node| node.has_apiserver);
     let talos_upgrades =
         context.runs_on_platform(Platform::Talos) || control_plane.any(|it| talos_minor(it).is_some());
+    let talos_checks_workers = talos::dry_run_checks_workers(context.inventory, context.finishes_nodes);
     let platforms = context.hosting_and_upgrading_platforms();
     // Only a node that the plan lists changes the command for its pool, and so for the other nodes that this command
     // upgrades too.
@@ -106,7 +112,7 @@ fn find_node_images_losing_support(context: &RiskContext<'_>, found: &mut RiskCo
             (evidence, end.source, [moves, hop])
         } else if let Some(minor) = talos_minor(node) {
             let last = Minor::new(minor).newer_by(SUPPORT.offset);
-            let hops = context
+            let mut hops = context
                 .steps_taking_control_plane_above(last)
                 .filter(|_| talos_upgrades);
             let evidence = Evidence::TalosEnds {
@@ -114,6 +120,13 @@ fn find_node_images_losing_support(context: &RiskContext<'_>, found: &mut RiskCo
                 last,
                 is_guess: !SUPPORT.known.contains(&minor),
             };
+            // The control plane's step shows the risk of a worker, but fails for it only if talosctl looks at it.
+            if let Some(steps) = hops
+                .as_mut()
+                .filter(|_| !node.has_apiserver && !talos_checks_workers)
+            {
+                found.add_risk(evidence.clone(), SUPPORT.source, None, std::mem::take(steps));
+            }
             (
                 evidence,
                 SUPPORT.source,

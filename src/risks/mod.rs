@@ -6,6 +6,7 @@
 
 mod cgroup_v1;
 mod cluster_autoscaler;
+mod context;
 mod control_plane_not_ready;
 mod cri_o_minor;
 mod disruption_budget;
@@ -20,16 +21,18 @@ mod node_unmanaged;
 mod old_iptables_chains;
 mod operator;
 mod risk;
+mod rke2_ingress_nginx;
 mod stage;
 mod unchecked;
 
+pub(crate) use context::{RiskContext, UnplannedUpgrade};
 pub(crate) use cri_o_minor::REMEDY as CRI_O_REMEDY;
 pub(crate) use old_iptables_chains::REMEDY as OLD_CHAINS_REMEDY;
 pub use risk::Risk;
 pub(crate) use risk::{
     AutoscalerMismatch, CgroupEvidence, Evidence, NoRoom, NotReady, PreflightRule, PreflightStop, RiskCheck,
-    RiskContext, UnplannedUpgrade,
 };
+pub(crate) use rke2_ingress_nginx::REMEDY as INGRESS_NGINX_REMEDY;
 pub(crate) use stage::{BEFORE_ADVICE, CHECKS, apply_waivers, find_risks, risk_check_with_key};
 pub use unchecked::Unchecked;
 pub(crate) use unchecked::{UncheckedReason, reasons_drain_check_is_incomplete, skipped_checks};

@@ -1,26 +1,17 @@
 //! A risk with its evidence, and the check that finds it. `render` writes the sentences.
 
-use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use foldhash::HashMap;
-
-use crate::advice::{Advice, EtcdPatchBy};
-use crate::inventory::component::Component;
+pub(super) use super::context::RiskContext;
+use crate::advice::EtcdPatchBy;
+use crate::inventory::Node;
 use crate::inventory::extras::BudgetOperator;
 use crate::inventory::health::{UnhealthyContainer, UnhealthyOperator};
 use crate::inventory::os_image::{self, OsImage};
-use crate::inventory::platform::Platform;
-use crate::inventory::release::Release;
-use crate::inventory::runs::ClusterHealth;
-use crate::inventory::selector::NodeSelector;
 use crate::inventory::static_pods::MissingStaticPods;
 use crate::inventory::version::Minor;
-use crate::inventory::{Inventory, Node};
-use crate::plan::rest::TargetProgress;
-use crate::plan::steps::{Step, StepKind};
 pub(super) use crate::platforms::Source;
-use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, PlatformSpec, UserPodPlacement};
+use crate::platforms::{EmbeddedEtcd, EtcdUpgrade};
 
 /// The check for one kind of risk, with the texts of `explain`.
 #[derive(Debug)]
@@ -100,6 +91,8 @@ pub(crate) enum Evidence {
         chosen_by: Option<&'static str>,
         /// Whether a server runs a release newer than `needed`, so that `needed` as the target would downgrade it.
         has_newer_server: bool,
+        /// Whether it is only a guess that these hosts run etcd, because the cluster does not show its datastore.
+        is_guess: bool,
     },
     /// Members of etcd on kubeadm run `version`, which is older than the patch that the upgrade needs.
     KubeadmEtcd {
@@ -114,6 +107,8 @@ pub(crate) enum Evidence {
         /// The first kOps minor, of those that the upgrade needs, that mounts etcd as an image volume.
         kops: Minor,
     },
+    /// RKE2's own ingress-nginx still runs, and a step goes to the minor that removes it.
+    Rke2IngressNginx,
     TalosEnds {
         talos: os_image::OsOrKernelVersion,
         last: Minor,
@@ -250,6 +245,8 @@ pub struct Risk {
     pub(super) nodes: Vec<String>,
     /// The affected nodes that no waiver covers.
     pub(crate) open_nodes: Vec<String>,
+    /// One entry for each of `nodes`.
+    on_nodes: Vec<OnNode>,
     pub(super) pools: Vec<String>,
     /// How many of the affected nodes are in no pool.
     pub(crate) without_pool: usize,
@@ -260,6 +257,14 @@ pub struct Risk {
     /// Its place among the risks of the report, by which a sentence records that it names this one.
     pub(crate) place: usize,
     pub(crate) preflight_stop: PreflightStop,
+}
+
+/// What is known of a risk on one of its nodes.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct OnNode {
+    pool: Option<String>,
+    /// The steps that fail or do harm because of this node.
+    steps: BTreeSet<usize>,
 }
 
 impl Risk {
@@ -307,6 +312,35 @@ impl Risk {
         self.key == super::node_kube_proxy::CHECK.key
     }
 
+    /// The part of this risk that no waiver accepts. With `steps`, it has only the nodes for which one of those fails or does
+    /// harm. `None` if nothing is left.
+    pub(crate) fn open_part(&self, steps: Option<&[usize]>) -> Option<Self> {
+        let concerns = |own: &dyn Fn(&usize) -> bool| steps.is_none_or(|steps| steps.iter().any(own));
+        if self.is_accepted || !concerns(&|step| self.steps.contains(step)) {
+            return None;
+        }
+        let nodes = self.nodes.iter().zip(&self.on_nodes).filter(|(name, own)| {
+            self.open_nodes.binary_search(name).is_ok() && concerns(&|step| own.steps.contains(step))
+        });
+        let part = self
+            .clone()
+            .with_nodes(nodes.map(|(name, own)| (name.clone(), own.clone())));
+        (self.nodes.is_empty() || !part.nodes.is_empty()).then_some(part)
+    }
+
+    /// The same risk on these nodes, which are sorted, and which no waiver covers.
+    fn with_nodes(mut self, nodes: impl Iterator<Item = (String, OnNode)>) -> Self {
+        (self.nodes, self.on_nodes) = nodes.unzip();
+        let pools = self.on_nodes.iter().map(|it| it.pool.as_ref());
+        self.without_pool = pools.clone().filter(Option::is_none).count();
+        self.pools = BTreeSet::from_iter(pools.flatten())
+            .into_iter()
+            .cloned()
+            .collect();
+        self.open_nodes = self.nodes.clone();
+        self
+    }
+
     /// Whether this risk is a state that is normal for a short time, and so counts only with `--verify`.
     pub(crate) const fn counts_only_with_verify_flag(&self) -> bool {
         match &self.evidence {
@@ -343,182 +377,14 @@ impl Risk {
     }
 }
 
-/// The input of every check for risks: the cluster, the plan and the flags.
-pub(crate) struct RiskContext<'a> {
-    pub(crate) inventory: &'a Inventory,
-    pub(crate) runs: ClusterHealth<'a>,
-    pub(crate) exclude: &'a [NodeSelector],
-    /// The steps of the plan, if there is one.
-    pub(crate) steps: &'a [Step],
-    /// The advice on how to carry out the steps. It is still empty for the checks in
-    /// [`BEFORE_ADVICE`](super::BEFORE_ADVICE).
-    pub(crate) advice: &'a Advice,
-    /// The minor that the control plane is upgraded to.
-    pub(crate) target: Option<Minor>,
-    /// The target, if it was typed with a patch.
-    pub(crate) patch: Option<Release>,
-    pub(crate) unplanned: Option<UnplannedUpgrade<'a>>,
-    /// The platform that upgrades the control plane.
-    pub(crate) platform: &'static PlatformSpec,
-    pub(crate) pod_hosts: UserPodPlacement,
-    /// The target version, and the components that have not reached it yet.
-    pub(crate) rest: Option<&'a TargetProgress>,
-    /// Whether the upgrade is complete, so that the nodes that it included must be Ready by now.
-    pub(crate) is_done: bool,
-    /// Whether `--verify` was given. Then all nodes and components must run by now, also those that are only joining or
-    /// starting.
-    pub(crate) verifies: bool,
-    /// The nodes in the finding `version-skew/kube-proxy-missing`.
-    pub(crate) without_kube_proxy: &'a [String],
-    /// By node name: the steps that change the node's kubelet version, and whether each drains the node. Most clusters
-    /// have no risk, so this is computed on first use.
-    pub(crate) moves: OnceCell<HashMap<&'a str, Vec<(&'a Step, bool)>>>,
-}
-
-/// The nodes that an upgrade would change if no plan could be made for it, as when the input is only a pasted table of
-/// nodes.
-#[derive(Clone, Copy)]
-pub(crate) enum UnplannedUpgrade<'a> {
-    /// These nodes, sorted, must be upgraded before the control plane reaches the given target minor. A plan would take
-    /// them to the minor before it.
-    First(&'a [String], Minor),
-    /// All nodes are to run the target.
-    All(Minor),
-}
-
-impl<'a> RiskContext<'a> {
-    /// The nodes that are not virtual.
-    pub(super) fn non_virtual_nodes(&self) -> impl Iterator<Item = &'a Node> + use<'a> {
-        let nodes = self.inventory.nodes.iter();
-        nodes.filter(|node| node.virtual_node.is_none())
-    }
-
-    /// The workers that are cordoned, excluded ones too.
-    pub(super) fn cordoned_workers(&self) -> impl Iterator<Item = &'a Node> {
-        self.non_virtual_nodes()
-            .filter(|node| node.cordoned && self.pod_hosts.is_worker(node))
-    }
-
-    /// The steps that upgrade the control plane, to a minor or to a patch.
-    pub(super) fn control_plane_upgrades(&self) -> impl Iterator<Item = &'a Step> + use<'a> {
-        let steps = self.steps.iter();
-        steps.filter(|step| step.kind == StepKind::Hop && step.to >= step.from)
-    }
-
-    /// Whether the cluster runs on that platform, whichever tool upgrades it.
-    pub(super) fn runs_on_platform(&self, platform: Platform) -> bool {
-        let detected = [&self.inventory.distribution, &self.inventory.platform];
-        detected.into_iter().flatten().any(|it| it.platform == platform)
-    }
-
-    /// The platform that the cluster runs on, and the one that upgrades it. They are often the same.
-    pub(super) fn hosting_and_upgrading_platforms(&self) -> [&'static PlatformSpec; 2] {
-        let own = self.platform;
-        let distribution = self.inventory.distribution.as_ref();
-        [distribution.map_or(own, |it| it.platform.spec()), own]
-    }
-
-    /// The number of the step that upgrades the control plane to exactly this minor, as a list of one. The list is empty
-    /// if the upgrade passes that minor but has no plan; `None` if the upgrade does not pass it.
-    pub(super) fn steps_taking_control_plane_to(&self, minor: Minor) -> Option<Vec<usize>> {
-        let mut hops = self.steps.iter().filter(|step| step.kind == StepKind::Hop);
-        if let Some(hop) = hops.find(|hop| hop.to == minor && hop.from < minor) {
-            return Some(vec![hop.number]);
-        }
-        let mut apiservers = self.inventory.instances.iter();
-        let is_on_the_way = self.unplanned.is_some()
-            && self.target >= Some(minor)
-            && apiservers.any(|it| {
-                it.component == Component::KubeApiserver && it.effective().is_some_and(|own| own < minor)
-            });
-        is_on_the_way.then(Vec::new)
-    }
-
-    /// The steps that change the kubelet version of a node, in their order, and whether each drains it. Before the
-    /// commands for the steps are worked out, only nodes that the plan names are known, and no step counts as a drain.
-    pub(super) fn kubelet_steps_and_whether_they_drain(
-        &self,
-        node: &Node,
-    ) -> impl Iterator<Item = (&'a Step, bool)> {
-        let moves = self.moves.get_or_init(|| {
-            let mut moves: HashMap<&str, Vec<_>> = HashMap::default();
-            for step in self.steps {
-                let mut add =
-                    |name: &'a String, is_drained| moves.entry(name).or_default().push((step, is_drained));
-                if let Some(advice) = self.advice.step(step.number) {
-                    for it in &advice.moved {
-                        add(&self.inventory.nodes[it.node].name, it.is_drained);
-                    }
-                } else if step.moves_kubelets() {
-                    step.nodes.iter().for_each(|name| add(name, false));
-                }
-            }
-            moves
-        });
-        moves.get(node.name.as_str()).into_iter().flatten().copied()
-    }
-
-    pub(super) fn steps_changing_kubelet_version(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
-        self.kubelet_steps_and_whether_they_drain(node)
-            .map(|(step, _)| step)
-    }
-
-    pub(super) fn steps_draining(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
-        self.kubelet_steps_and_whether_they_drain(node)
-            .filter_map(|(step, is_drained)| is_drained.then_some(step))
-    }
-
-    /// The numbers of the steps that take a node's kubelet above `last_supported_minor`. The list is empty if the upgrade
-    /// does that but has no plan. `None` if the upgrade does not, or if the kubelet already runs a newer minor and so is
-    /// known to work there.
-    pub(super) fn steps_taking_kubelet_above(
-        &self,
-        node: &Node,
-        last_supported_minor: Minor,
-    ) -> Option<Vec<usize>> {
-        node.kubelet_minor()
-            .filter(|kubelet| *kubelet <= last_supported_minor)?;
-        let is_above = match self.unplanned {
-            Some(UnplannedUpgrade::First(nodes, target)) => {
-                target > last_supported_minor.next() && nodes.binary_search(&node.name).is_ok()
-            }
-            Some(UnplannedUpgrade::All(target)) => target > last_supported_minor && node.is_judged(),
-            None => false,
-        };
-        let above = self
-            .steps_changing_kubelet_version(node)
-            .filter(|step| step.to > last_supported_minor);
-        let steps: Vec<usize> = above.map(|step| step.number).collect();
-        (is_above || !steps.is_empty()).then_some(steps)
-    }
-
-    /// The numbers of the steps that take the control plane above `last_supported_minor`. The list is empty if the
-    /// upgrade does that but has no plan; `None` if the upgrade does not.
-    pub(super) fn steps_taking_control_plane_above(&self, last_supported_minor: Minor) -> Option<Vec<usize>> {
-        let hops = self.steps.iter().filter(|step| step.kind == StepKind::Hop);
-        let above = hops.filter(|hop| hop.to > last_supported_minor.max(hop.from));
-        let steps: Vec<usize> = above.map(|hop| hop.number).collect();
-        let is_above = self.unplanned.is_some() && self.target > Some(last_supported_minor);
-        (is_above || !steps.is_empty()).then_some(steps)
-    }
-
-    /// The first step, and the first that changes the control plane. Neither may begin while the control plane is
-    /// unhealthy.
-    pub(super) fn steps_needing_healthy_control_plane(&self) -> impl Iterator<Item = usize> {
-        let mut steps = self.steps.iter();
-        let own = steps.find(|step| !matches!(step.kind, StepKind::Kubelets | StepKind::KubeProxy));
-        self.steps.first().into_iter().chain(own).map(|step| step.number)
-    }
-}
-
 /// The risks that one check has found so far: each piece of evidence with its nodes, steps and sources.
 #[derive(Default)]
 pub(super) struct RiskCollector(BTreeMap<Evidence, Occurrences>);
 
 #[derive(Default)]
 struct Occurrences {
-    /// The names of the affected nodes, each with its pool.
-    nodes: BTreeMap<String, Option<String>>,
+    /// The affected nodes, by name.
+    nodes: BTreeMap<String, OnNode>,
     steps: BTreeSet<usize>,
     sources: BTreeSet<&'static str>,
 }
@@ -542,12 +408,7 @@ impl RiskCollector {
         host: &str,
         step_numbers: impl IntoIterator<Item = usize>,
     ) {
-        self.add_risk(evidence.clone(), source, None, step_numbers);
-        self.0
-            .entry(evidence)
-            .or_default()
-            .nodes
-            .insert(host.to_owned(), None);
+        self.add(evidence, source, [(host, None)].into_iter(), step_numbers);
     }
 
     pub(super) fn add_risk_for_nodes<'a>(
@@ -557,31 +418,48 @@ impl RiskCollector {
         nodes: impl Iterator<Item = &'a Node>,
         step_numbers: impl IntoIterator<Item = usize>,
     ) {
-        let places = self.0.entry(evidence).or_default();
-        places
-            .nodes
-            .extend(nodes.map(|node| (node.name.clone(), node.pool.clone())));
-        places.steps.extend(step_numbers);
+        let nodes = nodes.map(|node| (node.name.as_str(), node.pool.as_ref()));
+        self.add(evidence, source, nodes, step_numbers);
+    }
+
+    fn add<'a>(
+        &mut self,
+        evidence: Evidence,
+        source: Source,
+        names_and_pools: impl Iterator<Item = (&'a str, Option<&'a String>)>,
+        step_numbers: impl IntoIterator<Item = usize>,
+    ) {
+        let (places, steps) = (self.0.entry(evidence).or_default(), Vec::from_iter(step_numbers));
+        for (name, pool) in names_and_pools {
+            let own = places.nodes.entry(name.to_owned()).or_default();
+            own.pool = pool.cloned();
+            own.steps.extend(&steps);
+        }
+        places.steps.extend(steps);
         places.sources.insert(source.url);
     }
 
     pub(super) fn into_risks(self, check: &RiskCheck) -> impl Iterator<Item = Risk> {
-        self.0.into_iter().map(move |(evidence, places)| Risk {
-            key: check.key,
-            preflight_stop: match check.preflight {
-                PreflightRule::ForAll(stop) => stop,
-                PreflightRule::ByEvidence { stop, .. } => stop(&evidence),
-            },
-            evidence,
-            pools: Vec::from_iter(places.nodes.values().flatten().cloned().collect::<BTreeSet<_>>()),
-            without_pool: places.nodes.values().filter(|pool| pool.is_none()).count(),
-            nodes: places.nodes.into_keys().collect(),
-            open_nodes: Vec::new(),
-            steps: places.steps.into_iter().collect(),
-            citations: places.sources.into_iter().map(str::to_owned).collect(),
-            is_accepted: false,
-            fails_gate: false,
-            place: 0,
+        self.0.into_iter().map(move |(evidence, places)| {
+            Risk {
+                key: check.key,
+                preflight_stop: match check.preflight {
+                    PreflightRule::ForAll(stop) => stop,
+                    PreflightRule::ByEvidence { stop, .. } => stop(&evidence),
+                },
+                evidence,
+                nodes: Vec::new(),
+                on_nodes: Vec::new(),
+                pools: Vec::new(),
+                without_pool: 0,
+                open_nodes: Vec::new(),
+                steps: places.steps.into_iter().collect(),
+                citations: places.sources.into_iter().map(str::to_owned).collect(),
+                is_accepted: false,
+                fails_gate: false,
+                place: 0,
+            }
+            .with_nodes(places.nodes.into_iter())
         })
     }
 }

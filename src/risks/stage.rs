@@ -4,11 +4,11 @@ use super::risk::{Risk, RiskCheck, RiskCollector, RiskContext};
 use super::{
     cgroup_v1, cluster_autoscaler, control_plane_not_ready, cri_o_minor, disruption_budget,
     etcd_image_volume, etcd_patch, k3s_flannel, last_minor, node_cordoned, node_kube_proxy, node_not_ready,
-    node_unmanaged, old_iptables_chains, operator,
+    node_unmanaged, old_iptables_chains, operator, rke2_ingress_nginx,
 };
 use crate::policy::waivers::{Acceptance, Accepted, Coverage, WaiverMatcher};
 
-pub(crate) static CHECKS: [&RiskCheck; 15] = [
+pub(crate) static CHECKS: [&RiskCheck; 16] = [
     &control_plane_not_ready::CHECK,
     &operator::CHECK,
     &etcd_patch::CHECK,
@@ -23,6 +23,7 @@ pub(crate) static CHECKS: [&RiskCheck; 15] = [
     &cgroup_v1::CHECK,
     &cri_o_minor::CHECK,
     &cluster_autoscaler::CHECK,
+    &rke2_ingress_nginx::CHECK,
     &disruption_budget::CHECK,
 ];
 

@@ -359,18 +359,22 @@ impl ConditionMatcher<'_> {
                 });
             }
         }
-        if self.condition.subject == ConditionSubject::ControlPlane {
-            // The version of etcd is not judged, so a member is a match only while it does not run.
-            let members = self.runs.down_etcd_members().into_iter();
-            let members = members.filter(|(_, node, _)| is_on_selected_node(&node.cloned()));
-            matches.extend(members.map(|(name, node, down)| AwaitedObject {
-                name: name.clone(),
-                node: node.cloned(),
-                state: AwaitedState::Stopped("etcd"),
-                down: Some(down),
-                is_past_awaited_version: false,
-            }));
-        }
+        // These pods are matches only while they do not run.
+        let (part, stopped) = match self.condition.subject {
+            ConditionSubject::ControlPlane => ("etcd", self.runs.down_etcd_members()),
+            ConditionSubject::Component(own @ Component::CloudControllerManager) => {
+                (own.name(), self.runs.stranded_cloud_managers())
+            }
+            _ => ("", Vec::new()),
+        };
+        let stopped = (stopped.into_iter()).filter(|(_, node, _)| is_on_selected_node(&node.cloned()));
+        matches.extend(stopped.map(|(name, node, down)| AwaitedObject {
+            name: name.clone(),
+            node: node.cloned(),
+            state: AwaitedState::Stopped(part),
+            down: Some(down),
+            is_past_awaited_version: false,
+        }));
         matches.extend(self.awaited_but_missing_components());
         matches
     }

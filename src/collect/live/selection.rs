@@ -17,8 +17,9 @@ use compact_str::CompactString;
 use foldhash::HashMap;
 
 use super::request::percent_encoded;
-use crate::inventory::component_pod::{component_pod_label_selectors, is_autoscaler_or_etcd_pod};
+use crate::inventory::component_pod::component_pod_label_selectors;
 use crate::inventory::observed::{Meta, ObservedPod};
+use crate::inventory::risk_pods::stands_for_its_workload;
 
 /// The most workloads of which one sample pod is requested by name. With more, reading all pods is quicker.
 pub(super) const MOST_STEMS: usize = 50;
@@ -171,10 +172,9 @@ impl ComponentPodSelection {
                 .filter(|query| !self.sent_queries.contains(query));
             let mut known = siblings.iter().filter_map(read).peekable();
             let is_unknown = known.peek().is_none();
-            // Pods that matter only for risks need no further queries: one pod of cluster-autoscaler is enough, and the
-            // pods of etcd were found by their label.
-            let mut components = known.filter_map(|pod| pod.component.as_ref());
-            if let Some(component) = components.find(|pod| !is_autoscaler_or_etcd_pod(pod)) {
+            let mut components = known.filter_map(|pod| pod.component.as_ref()).peekable();
+            let first = components.peek().copied();
+            if let Some(component) = first.filter(|_| !components.any(stands_for_its_workload)) {
                 let unread: Vec<_> = unread.take(MOST_NAMES + 1).collect();
                 let by_label = query_for_pods_of_same_workload(component)
                     .filter(|query| !self.sent_queries.contains(query));

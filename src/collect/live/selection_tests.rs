@@ -7,8 +7,9 @@ use proptest::prelude::*;
 use super::selection::{
     ComponentPodSelection, FetchedPod, MOST_NAMED_PER_STEM, MOST_STEMS, PodName, PodQuery, TooManyQueries,
 };
-use crate::inventory::component_pod::{is_etcd_member_pod, may_be_component_pod};
+use crate::inventory::component_pod::may_be_component_pod;
 use crate::inventory::observed::{Meta, ObservedContainer, ObservedPod};
+use crate::inventory::risk_pods::has_label_for_risks;
 
 /// A workload: how it names its pods, its name, a label, an image, and how many pods it has.
 type Workload = (
@@ -109,7 +110,7 @@ fn to_read_pod(pod: &ObservedPod) -> FetchedPod {
         .filter_map(|container| container.image.as_deref());
     let namespace = pod.meta.namespace.as_deref();
     if may_be_component_pod(namespace, &pod.meta.name, &pod.meta.labels, images, None)
-        || is_etcd_member_pod(&pod.meta, None)
+        || has_label_for_risks(&pod.meta, None)
     {
         FetchedPod::from_component_pod(pod.clone())
     } else {
@@ -309,4 +310,31 @@ fn of_two_copies_the_newer_one_counts() {
             assert_eq!((nodes, listed), (expected.clone(), 1), "{old} then {new}");
         }
     }
+}
+
+#[test]
+fn the_pods_that_only_risks_need_are_found() {
+    let ingress = Some(("app.kubernetes.io/name", "rke2-ingress-nginx"));
+    let pods = pods_of_workloads(&[
+        (
+            4,
+            "etcd-manager-main",
+            Some(("k8s-app", "etcd-manager-main")),
+            "etcd-manager:v3",
+            5,
+        ),
+        (
+            4,
+            "etcd-main",
+            Some(("app", "etcd-statefulset")),
+            "etcd-wrapper:v1",
+            3,
+        ),
+        (0, "rke2-ingress-nginx-controller", ingress, "nginx:v1", 20),
+    ]);
+    let (selection, _) = run_selection(&pods, &pods).unwrap();
+    let found = names(selection.into_component_pods_and_total_pod_count().0);
+    // Each member of etcd counts, but one controller is enough.
+    assert_eq!(found.iter().filter(|it| it.starts_with("etcd-")).count(), 8);
+    assert_eq!(found.iter().filter(|it| it.starts_with("rke2-")).count(), 1);
 }

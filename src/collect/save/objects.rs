@@ -174,6 +174,8 @@ pub(super) fn pod_to_saved_item(pod: &ObservedPod) -> Item {
     let status = PodStatus {
         phase: bytes_or_empty(pod.phase.as_ref()),
         container_statuses: statuses.map(to_wire_container_status).collect(),
+        // The status of a container has the reason of an init container that holds it up.
+        init_container_statuses: Vec::new(),
     };
     Item {
         api_version: "v1",

@@ -246,6 +246,9 @@ pub(crate) struct PodStatus {
     #[prost(message, repeated, tag = "8")]
     #[serde(deserialize_with = "list", skip_serializing_if = "Vec::is_empty")]
     pub(crate) container_statuses: Vec<ContainerStatus>,
+    #[prost(message, repeated, tag = "10")]
+    #[serde(deserialize_with = "list", skip_serializing_if = "Vec::is_empty")]
+    pub(crate) init_container_statuses: Vec<ContainerStatus>,
 }
 
 /// Only the `phase` of a pod's status. No more is decoded for a pod that runs no Kubernetes component.

@@ -16,8 +16,7 @@ use super::values::{Entry, Time};
 use crate::inventory::command::mentions_component;
 use crate::inventory::component::{Component, is_component_namespace};
 use crate::inventory::component_pod::{
-    is_etcd_member_pod, may_be_component_pod, proxy_or_cloud_manager_run_by,
-    runs_other_program_in_component_image,
+    may_be_component_pod, proxy_or_cloud_manager_run_by, runs_other_program_in_component_image,
 };
 use crate::inventory::extras::Controller;
 use crate::inventory::health::{NotRunningStatus, OperatorConditionText, OperatorState};
@@ -30,6 +29,7 @@ use crate::inventory::observed::{
 use crate::inventory::os_image::{OsImage, OsOrKernelVersion};
 use crate::inventory::platform::os_image_prefix_identifying_platform;
 use crate::inventory::read_gap::{Malformed, UnreadableObject, trimmed_excerpt_if_not_empty};
+use crate::inventory::risk_pods;
 use crate::inventory::taint::Taint;
 use crate::inventory::unlisted;
 use crate::platforms::local::{KIND_PROVIDER, laptop_image_marker};
@@ -76,7 +76,7 @@ pub enum DecodedPod {
     /// The Pod is ignored as irrelevant, although Kubernetes components run in its namespace. For a running pod of a
     /// DaemonSet, `shown_node` is the name of its node.
     PassedOver { meta: Meta, shown_node: Option<String> },
-    /// The Pod is kept: it may be a component's pod, or it runs cluster-autoscaler or etcd.
+    /// The Pod is kept: it may be a component's pod, or a risk needs it.
     Kept(ObservedPod),
 }
 
@@ -225,7 +225,7 @@ impl<E: Encoded> EncodedObject<E> {
             if is_outside {
                 return Ok(DecodedPod::Elsewhere);
             }
-            if !is_etcd_member_pod(&meta, hosted_control_plane_namespace)
+            if !risk_pods::has_label_for_risks(&meta, hosted_control_plane_namespace)
                 && !images.map(ImageReference::parse).any(|it| it.is_autoscaler())
             {
                 let mut phase = || {
@@ -261,11 +261,16 @@ impl<E: Encoded> EncodedObject<E> {
             }
             status => status?,
         };
-        let statuses: Vec<_> = status
+        let mut statuses: Vec<_> = status
             .container_statuses
             .iter()
             .map(to_observed_container_status)
             .collect();
+        for waiting in statuses.iter_mut().filter_map(|it| it.not_running.as_mut()) {
+            for init in &status.init_container_statuses {
+                waiting.blame_init_container(&to_observed_container_status(init));
+            }
+        }
         let mut pod = ObservedPod {
             is_template: false,
             meta,

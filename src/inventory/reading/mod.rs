@@ -34,7 +34,7 @@ use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, coun
 use super::read_gap::ReadGap;
 use super::{daemon_set, gaps, platform};
 use crate::inventory::apiservers::Apiservers;
-use crate::platforms::{CloudManagerChoice, DetectedProduct, PlatformSpec, kubespray};
+use crate::platforms::{CloudManagerChoice, DetectedProduct, PlatformSpec, hypershift, ibm, kubespray};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReadOptions {
@@ -163,6 +163,9 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     if *PlatformSpec::that_upgrades_control_plane(&inventory) == kubespray::SPEC {
         nodes::tie_kubelets_to_apiservers_for_kubespray(&mut inventory.nodes);
     }
+    if is_hosted_openshift_dump_without_operators(&inventory, &observed) {
+        inventory.gaps.push(Gap::of(GapReason::NoOperatorsInDump));
+    }
     node::record_own_apiserver_minor_on_nodes(&mut inventory.nodes, &inventory.instances, answered);
     ignore_starting_proxies_that_will_not_run(&mut inventory);
     daemon_set::weigh_daemon_set_gaps(&mut inventory, has_proxies_everywhere, &observed.outside_earlier);
@@ -223,6 +226,13 @@ fn dump_has_openshift_control_plane_pods(observed: &Observed, hosted_namespace: 
         is_openshift_control_plane_namespace(pod.meta.namespace.as_deref(), hosted_namespace)
     };
     observed.origin == Origin::Files && observed.pods.items().iter().any(is_control_plane)
+}
+
+/// Whether a dump lacks the ClusterOperators of an OpenShift whose provider runs the control plane. A live run reads them.
+fn is_hosted_openshift_dump_without_operators(inventory: &Inventory, observed: &Observed) -> bool {
+    [&hypershift::SPEC, &ibm::ROKS].contains(&PlatformSpec::that_upgrades_control_plane(inventory))
+        && observed.origin == Origin::Files
+        && observed.operators.items().is_empty()
 }
 
 /// Adds each kube-proxy to its node, and returns those whose node is not among `nodes`.

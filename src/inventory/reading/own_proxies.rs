@@ -1,5 +1,6 @@
 //! The nodes with a kube-proxy in kube-system. A kube-proxy of another namespace does not count there. One in
-//! kube-system that crashes or cannot start hides no other: that one may be what serves the node.
+//! kube-system that crashes or cannot start, also in an init container, hides no other:
+//! that one may be what serves the node.
 
 use foldhash::HashSet;
 

@@ -55,7 +55,7 @@ pub(super) fn write_steps(
         let risks = || judgement.risks_at(step.number);
         let mut apart =
             risks().filter(|own| !advice.tasks().iter().any(|task| task_remedies_risk(task, own)));
-        apart.try_for_each(|own| write_risk(own, (judgement, Some(advice)), access, out))?;
+        apart.try_for_each(|own| write_risk(own, (judgement, Some(step.number)), access, out))?;
         let mut linked_last = "";
         for task in advice.tasks() {
             let of_task = || risks().filter(|own| task_remedies_risk(task, own));
@@ -69,7 +69,7 @@ pub(super) fn write_steps(
                 remedied.join(". ")
             };
             let stop = of_task().find_map(|own| {
-                sentences::preflight::note_if_risk_fails_preflight(own, judgement, Some(advice))
+                sentences::preflight::note_if_risk_fails_preflight(own, judgement, Some(step.number))
             });
             parts.extend(stop.map(|note| Part::Instruction(vec![escape_sentence_for_markdown(&note)])));
             if std::mem::replace(&mut linked_last, task.source()) == task.source() {
@@ -131,7 +131,7 @@ fn risk_title(risk: &Risk) -> String {
 /// Writes the checkbox of a risk, with its remedy and the command that verifies it.
 pub(super) fn write_risk(
     risk: &Risk,
-    (judgement, step): (&Judgement, Option<&StepAdvice>),
+    (judgement, step): (&Judgement, Option<usize>),
     access: &ClusterAccess,
     out: &mut dyn Write,
 ) -> io::Result<()> {

@@ -12,6 +12,7 @@ use super::waivers::{expired_waiver_sentences, waivers_in_force};
 use crate::hints::Choice;
 use crate::inventory::Workload;
 use crate::inventory::component::Component;
+use crate::inventory::gap::GapReason;
 use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, Verdict};
 
 /// How to complete a dump. For each list of objects that it lacks, three texts: a sentence that says so, the command that
@@ -20,7 +21,8 @@ pub(in crate::render) fn advice_parts_for_lists_missing_from_dump(report: &Judge
     let gaps = report
         .not_assessed
         .iter()
-        .filter(|gap| gap.required && report.source.mode == Mode::Files);
+        .filter(|gap| gap.required || gap.reason == GapReason::NoOperatorsInDump)
+        .filter(|_| report.source.mode == Mode::Files);
     let mut lists: Vec<_> = gaps
         .filter_map(|gap| missing_list_phrase_command_and_file(&gap.reason, report))
         .collect();

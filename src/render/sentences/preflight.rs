@@ -11,6 +11,7 @@ use super::headline::{
     missing_data_named_in_headline, out_of_policy_today_clause, what_step_upgrades,
     why_gap_leaves_verdict_unknown,
 };
+use super::last_lines::advice_parts_for_lists_missing_from_dump;
 use super::line::{Headline, HeadlineClause};
 use super::numbers::{count_with_noun, names};
 use super::plan::where_lagging_nodes_are_left;
@@ -19,7 +20,6 @@ use super::progress::target_already_runs_phrase;
 use super::risk;
 use super::verdict::{assumed, excluded_nodes_text};
 use super::waivers::lines_of_waivers_in_force;
-use crate::advice::StepAdvice;
 use crate::hints::Choice;
 use crate::inventory::gap::Gap;
 use crate::inventory::version::Minor;
@@ -28,7 +28,7 @@ use crate::report::{
     FindingRow, Judgement, PreflightAnswer, Refusal, Severity, Stop, StopCause, UpgradeOutcome, Verdict,
     WayOn,
 };
-use crate::risks::{Risk, Unchecked};
+use crate::risks::{Evidence, Risk, Unchecked};
 
 /// How many risks of each kind the first line of a failed `--preflight` names.
 const NAMED_RISKS: usize = 2;
@@ -77,6 +77,10 @@ fn clauses_for_passed_preflight(report: &Judgement, pools: &PoolsOfNodes<'_>) ->
             "waivers accept what blocks it",
         ),
         (control_plane_runs_target(report), "no later version was checked"),
+        (
+            report.preflight.forced.is_some(),
+            "kubeadm upgrade apply needs --force",
+        ),
         (lacks_data, "--allow-incomplete excuses what was not assessed"),
     ];
     let remarks = remarks.into_iter().filter(|it| it.0).map(|it| it.1.to_owned());
@@ -122,7 +126,11 @@ impl<'a> StopsByKind<'a> {
                         all.waivers.entry(own.key()).or_default().extend(nodes);
                     }
                 }
-                StopCause::Refused(own) => all.refused = Some(own),
+                StopCause::Refused(own) => {
+                    all.refused = Some(own);
+                    all.waivers
+                        .insert(crate::policy::waivers::STEP_REFUSED, nodes.into_iter().collect());
+                }
                 StopCause::SkippedMinor(minor) => all.skipped = Some(minor),
                 StopCause::Finding(own) => all.findings.push(own),
                 StopCause::EarlierStep { step, may_stay } => all.step_first = Some((step, may_stay, way_on)),
@@ -195,9 +203,7 @@ pub(in crate::render) fn notes_for_passed_preflight(report: &Judgement) -> Vec<S
         .map_or(&[][..], |plan| &plan.steps);
     let upgrade = steps.iter().rfind(|step| step.kind.moves_apiservers());
     let upgrade = upgrade.map_or(0, |step| step.number);
-    let is_due = |own: &&Risk| {
-        report.stops_next_upgrade(own) || own.steps().first().is_none_or(|&first| first <= upgrade)
-    };
+    let is_due = |own: &&Risk| own.steps().first().is_none_or(|&first| first <= upgrade);
     let (due, later): (Vec<&Risk>, Vec<&Risk>) = report.risks().iter().partition(is_due);
     let risks = due
         .into_iter()
@@ -215,15 +221,18 @@ pub(in crate::render) fn notes_for_passed_preflight(report: &Judgement) -> Vec<S
             brief_missing_data_reason(&gap.reason)
         )
     });
-    (dump_age_phrase(report)
-        .map(|age| format!("dump {age}"))
-        .into_iter())
-    .chain(risks.chain(later).chain(gaps))
-    .chain(report.unchecked().iter().map(risk::what_was_not_checked_and_why))
-    .chain(lines_of_waivers_in_force(report))
-    .chain(report.excluded.iter().map(excluded_nodes_text))
-    .chain(report.assumed.iter().map(assumed))
-    .collect()
+    let forced =
+        (report.preflight.forced.as_ref()).map(|it| format!("without --force, {}", refusal_text(it)));
+    let hints = advice_parts_for_lists_missing_from_dump(report).into_iter();
+    (forced.into_iter())
+        .chain(dump_age_phrase(report).map(|age| format!("dump {age}")))
+        .chain(risks.chain(later).chain(gaps))
+        .chain(hints.map(|parts| parts.join(" ")))
+        .chain(report.unchecked().iter().map(risk::what_was_not_checked_and_why))
+        .chain(lines_of_waivers_in_force(report))
+        .chain(report.excluded.iter().map(excluded_nodes_text))
+        .chain(report.assumed.iter().map(assumed))
+        .collect()
 }
 
 /// The nodes or the component for which `--preflight` stops at this step.
@@ -278,12 +287,13 @@ fn advice_to_waive_risk(found_risk: &Risk) -> String {
 }
 
 /// Why kubeadm refuses the upgrade.
-pub(super) fn refusal_text(old: &Refusal) -> String {
-    format!(
-        "kubeadm refuses it while a kubelet is older than {}: {}",
-        old.oldest_accepted,
-        names(&old.nodes, 3)
-    )
+pub(super) fn refusal_text(refusal: &Refusal) -> String {
+    let why = match (refusal.oldest_accepted, refusal.has_unparsable) {
+        (Some(oldest), false) => format!("a kubelet is older than {oldest}"),
+        (Some(oldest), true) => format!("a kubelet version is older than {oldest} or cannot be parsed"),
+        (None, _) => "it cannot parse a kubelet version".to_owned(),
+    };
+    format!("kubeadm refuses it while {why}: {}", names(&refusal.nodes, 3))
 }
 
 /// The note below a risk in a runbook: that the preflight check stops for this risk, and how to accept it. `None` if
@@ -291,7 +301,7 @@ pub(super) fn refusal_text(old: &Refusal) -> String {
 pub(in crate::render) fn note_if_risk_fails_preflight(
     found_risk: &Risk,
     report: &Judgement,
-    step: Option<&StepAdvice>,
+    step: Option<usize>,
 ) -> Option<String> {
     let waiver = match WayOn::of_stopping_risk(found_risk) {
         Some(WayOn::Waiver) => format!(" {}", advice_to_waive_risk(found_risk)),
@@ -312,6 +322,12 @@ fn advice_on_stopping_risks(report: &Judgement, causes: &StopsByKind<'_>) -> Vec
         (!causes.stopping_risks.is_empty())
             .then(|| "Remove the risk first. Add --details to see how.".to_owned()),
     );
+    let is_guess = |it: &&Risk| matches!(it.evidence, Evidence::EtcdPatch { is_guess: true, .. });
+    if causes.stopping_risks.iter().any(is_guess) {
+        lines.push(
+            "That k0s uses its own etcd is a guess: the cluster does not show its datastore.".to_owned(),
+        );
+    }
     if let Some(until) = report.preflight.waiver_date {
         lines.push(
             "If the cluster does not show your remedy, save this in a file, and add --accept FILE:"

@@ -132,6 +132,9 @@ fn control_plane_version_phrase(report: &Judgement) -> String {
 /// What the whole cluster runs: "the control plane and all 3 nodes run 1.36".
 fn control_plane_and_node_versions_phrase(report: &Judgement, progress: &TargetProgress) -> String {
     let all = report.summary().judged;
+    if all == 0 {
+        return format!("the control plane {}", control_plane_version_phrase(report));
+    }
     let (nodes, versions) = (
         n_of_all_nodes_phrase(all, report),
         release_range_text(&progress.kubelets),

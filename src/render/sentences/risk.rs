@@ -14,8 +14,8 @@ use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
 use crate::platforms::{EmbeddedEtcd, kops};
 use crate::risks::{
-    AutoscalerMismatch, CRI_O_REMEDY, CgroupEvidence, Evidence, NoRoom, NotReady, OLD_CHAINS_REMEDY, Risk,
-    RiskCheck, Unchecked, UncheckedReason,
+    AutoscalerMismatch, CRI_O_REMEDY, CgroupEvidence, Evidence, INGRESS_NGINX_REMEDY, NoRoom, NotReady,
+    OLD_CHAINS_REMEDY, Risk, RiskCheck, Unchecked, UncheckedReason,
 };
 use crate::typed_words::shell_word;
 
@@ -155,6 +155,9 @@ pub(in crate::render) fn title_without_nodes(risk: &Risk) -> String {
                 Some(_) => format!("{uses} cgroup v1, which kubeadm and kubelets refuse from 1.35 on"),
                 None => format!("{uses} cgroup v1, on which kubelets from 1.35 do not start"),
             }
+        }
+        Evidence::Rke2IngressNginx => {
+            "RKE2 1.38 removes ingress-nginx, which this cluster still uses".to_owned()
         }
         Evidence::CriO { runtime, kubelet } => {
             format!("CRI-O {runtime} runs with kubelet {kubelet}")
@@ -368,6 +371,7 @@ pub(crate) fn remediation(risk: &Risk) -> String {
              That only puts off the move: take it back once the nodes have cgroup v2.",
             installer.unwrap_or("set failCgroupV1: false in its kubelet configuration")
         ),
+        Evidence::Rke2IngressNginx => INGRESS_NGINX_REMEDY.to_owned(),
         Evidence::CriO { .. } => CRI_O_REMEDY.to_owned(),
         Evidence::Autoscaler { mismatch, .. } => match mismatch {
             AutoscalerMismatch::Newer(minor) | AutoscalerMismatch::Behind(minor) => {

@@ -2,6 +2,7 @@
 
 use super::numbers::{how_many_items_to_show, n_more_phrase, names};
 use crate::policy::rules;
+use crate::policy::waivers::STEP_REFUSED;
 use crate::report::{Accepted, GateFailureCause, Report, WaiverState};
 use crate::risks::CHECKS;
 use crate::typed_words::most_similar_word;
@@ -134,6 +135,7 @@ fn most_similar_rule_or_risk_key(key: &str) -> Option<&'static str> {
             .iter()
             .map(|rule| rule.key())
             .chain(CHECKS.map(|check| check.key))
+            .chain([STEP_REFUSED])
     };
     most_similar_word(key, keys()).or_else(|| most_similar_word(&format!("version-skew/{key}"), keys()))
 }

@@ -9,7 +9,7 @@ mod risks;
 mod steps;
 mod stops;
 
-pub(crate) use refusal::Refusal;
+pub(crate) use refusal::{Refusal, nodes_that_kubeadm_refuses};
 pub(crate) use stops::{Stop, StopCause, WayOn};
 
 use super::judgement::Judgement;
@@ -20,9 +20,11 @@ use crate::risks::Risk;
 pub(crate) struct Preflight {
     /// Whether `--preflight` was given with the target of an upgrade.
     pub(crate) is_asked: bool,
-    /// The risks that stop the upgrade, unless a waiver accepts them.
-    stopping_risks: Vec<Risk>,
-    refusal: Option<Refusal>,
+    /// The risks that stop the upgrade, each with only the nodes for which it does.
+    pub(crate) stopping_risks: Vec<Risk>,
+    pub(crate) refusal: Option<Refusal>,
+    /// The refusal that waivers accept, so that `kubeadm upgrade apply` needs `--force`.
+    pub(crate) forced: Option<Refusal>,
     /// The last day of the waivers that STOP prints: a week from today. `None` if it prints none.
     pub(crate) waiver_date: Option<jiff::civil::Date>,
 }
@@ -46,14 +48,16 @@ impl PreflightAnswer {
 impl Judgement {
     /// Finds what would stop the next upgrade. With `is_asked`, that fails the gate.
     pub(crate) fn with_preflight_decided(mut self, is_asked: bool, today: jiff::civil::Date) -> Self {
+        let [refusal, forced] = self.find_open_and_accepted_refusal();
         self.preflight = Preflight {
             is_asked,
             stopping_risks: self.find_risks_that_stop_next_upgrade(),
-            refusal: self.find_refusal(),
+            refusal,
+            forced,
             waiver_date: None,
         };
         for own in self.preflight.stopping_risks.iter().filter(|_| is_asked) {
-            self.risks[own.place].fails_gate |= !own.is_accepted();
+            self.risks[own.place].fails_gate = true;
         }
         let prints_waiver = (self.stops().iter()).any(|it| it.way_on == Some(WayOn::PrintedWaiver));
         self.preflight.waiver_date = prints_waiver.then(|| today.saturating_add(jiff::Span::new().weeks(1)));

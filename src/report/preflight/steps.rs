@@ -21,6 +21,24 @@ impl Judgement {
             .find(|step| self.must_come_first(step, earlier, upgrade))
     }
 
+    /// All steps that must be done before the check says GO: those that stop it by themselves or resolve a finding that does,
+    /// and those that make way for such a step.
+    pub(super) fn earlier_steps_that_stop(&self) -> Vec<&Step> {
+        let Some((earlier, upgrade)) = self.steps_before_first_upgrade() else {
+            return Vec::new();
+        };
+        let mut stopping: Vec<&Step> = Vec::new();
+        for step in earlier.iter().rev() {
+            if self.findings_resolved_by(step).any(|it| it.fails_gate)
+                || self.must_come_first(step, earlier, upgrade)
+                || (stopping.iter()).any(|later| step.reason == Reason::MakesWay { step: later.number })
+            {
+                stopping.insert(0, step);
+            }
+        }
+        stopping
+    }
+
     /// Whether `step`, one of the `earlier` steps before `upgrade`, stops it. A blocker stops the upgrade by itself unless a
     /// waiver accepts it, so its step does so only for the other nodes that lockstep moves.
     fn must_come_first(&self, step: &Step, earlier: &[Step], upgrade: &Step) -> bool {

@@ -61,6 +61,7 @@ impl WayOn {
                 matches!(patch, EtcdPatchBy::TagBefore(_) | EtcdPatchBy::TagInStep)
             }
             Evidence::CgroupV1 { sign, .. } => sign != CgroupEvidence::Label,
+            Evidence::EtcdPatch { is_guess, .. } => is_guess,
             Evidence::EtcdImageVolume { .. } => true,
             _ => false,
         };
@@ -80,17 +81,22 @@ impl Judgement {
 
     fn stop_for<'a>(&'a self, cause: GateFailureCause<'a>) -> Option<Stop<'a>> {
         let (cause, nodes, way_on): (_, &[String], _) = match cause {
-            GateFailureCause::Risk(own) if !self.stops_next_upgrade(own) => {
-                (StopCause::OtherRisk(own), &own.open_nodes, Some(WayOn::Waiver))
+            GateFailureCause::Risk(whole) => match self.stopping_part_of(whole) {
+                None => (
+                    StopCause::OtherRisk(whole),
+                    &whole.open_nodes,
+                    Some(WayOn::Waiver),
+                ),
+                Some(own) if own.preflight_stop == PreflightStop::Always => (
+                    StopCause::Unhealthy(own),
+                    own.nodes(),
+                    WayOn::of_stopping_risk(own),
+                ),
+                Some(own) => (StopCause::Risk(own), own.nodes(), WayOn::of_stopping_risk(own)),
+            },
+            GateFailureCause::Refused(own) => {
+                (StopCause::Refused(own), &own.nodes, Some(WayOn::PrintedWaiver))
             }
-            GateFailureCause::Risk(own) => {
-                let cause = match own.preflight_stop {
-                    PreflightStop::Always => StopCause::Unhealthy(own),
-                    _ => StopCause::Risk(own),
-                };
-                (cause, &own.open_nodes, WayOn::of_stopping_risk(own))
-            }
-            GateFailureCause::Refused(own) => (StopCause::Refused(own), &own.nodes, None),
             GateFailureCause::Finding(own) => match self.path_if_finding_fails_on_skipped_minors(own) {
                 Some(path) => (StopCause::SkippedMinor(*path.minors.first()?), &[], None),
                 None => (StopCause::Finding(own), &own.nodes, None),

@@ -335,10 +335,7 @@ fn flags_that_could_make_it_say_go_without_a_reason_are_refused() {
         ask(&cluster(0, RUNS), &format!("{ASK} {other}"))
             .fails(&format!("--preflight cannot be used with {other}"));
     }
-    for (other, flag) in [("--assume pool/gpu=1.35", "--assume"), ("-i", "-i")] {
-        ask(&cluster(0, RUNS), &format!("{ASK} {other}"))
-            .fails(&format!("--preflight cannot be used with {flag}"));
-    }
+    ask(&cluster(0, RUNS), &format!("{ASK} -i")).fails("--preflight cannot be used with -i");
     ask(&cluster(0, RUNS), "--preflight").fails("such as --target 1.37");
     begins(&skew(["demo", "--preflight"]), 2, "STOP for 1.37");
 }

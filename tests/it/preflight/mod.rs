@@ -1,6 +1,8 @@
 //! Tests of `--preflight`: when it says GO or STOP, what it prints, and its place in the runbook.
 
 mod answers;
+mod assumptions;
+mod refusal;
 mod risks;
 mod runbook;
 mod steps;

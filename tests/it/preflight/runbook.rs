@@ -78,7 +78,7 @@ fn it_is_left_out_where_only_the_step_itself_could_make_it_pass() {
 
 #[test]
 fn missing_data_keeps_the_gate_and_is_named_before_the_first_step() {
-    let mut world = World::of("kubeadm", &[(0, 0); 2]);
+    let mut world = World::of("talos", &[(0, 0); 2]);
     world.page("-t 1.35").lacks(NO_DATA);
     let worker = world.0.iter_mut().rfind(|it| it.component == "kubelet").unwrap();
     *worker.text() = "".into();

@@ -17,7 +17,7 @@ fn ask_with(world: &World, flags: &str, waivers: &[&str]) -> Page {
     let file = tempfile::NamedTempFile::new().unwrap();
     let waivers = waivers
         .iter()
-        .map(|it| format!("{{until: 2999-01-01, key: version-skew/{it}}}"));
+        .map(|it| format!("{{until: 2999-01-01, key: {it}}}"));
     std::fs::write(&file, format!("[{}]", waivers.collect::<Vec<_>>().join(", "))).unwrap();
     Page(world.ask(&format!("{ASK} {flags} --accept {}", file.path().display())))
 }
@@ -63,12 +63,15 @@ fn a_step_that_fixes_a_warning_stops_it_unless_that_is_accepted() {
     Page(world.ask(&format!("{ASK} {flags}")))
         .has("STOP for 1.35")
         .lacks(FEWEST);
-    ask_with(&world, &flags, &["kube-proxy-kubelet"]).has("GO for 1.35");
+    ask_with(&world, &flags, &["version-skew/kube-proxy-kubelet"]).has("GO for 1.35");
 }
 
 #[test]
 fn a_waiver_for_one_node_does_not_excuse_the_others_of_its_step() {
-    let waivers = ["kubelet-post-upgrade, nodes: [w-1]"];
+    let waivers = [
+        "version-skew/kubelet-post-upgrade, nodes: [w-1]",
+        "step-refused, nodes: [w-1]",
+    ];
     ask_with(&behind("kubeadm", [3, 0]), "", &waivers).has("GO for 1.35");
     ask_with(&behind("kubeadm", [3, 1]), "", &waivers).has("STOP for 1.35: upgrade node w-2 first");
     ask_with(&behind("kubeadm", [3, 1]), FEWEST, &waivers).has("GO for 1.35");

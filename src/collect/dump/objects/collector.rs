@@ -19,10 +19,10 @@ use crate::collect::save::Saved;
 use crate::collect::wire::DecodedPod;
 use crate::collect::wire::json;
 use crate::collect::wire::parts::TopLevelJsonFields;
-use crate::inventory::component_pod::is_autoscaler_or_etcd_pod;
 use crate::inventory::k0s::K0sObject;
 use crate::inventory::observed::{ObservedLease, ObservedNode, ObservedOperator, ObservedPod, VersionAnswer};
 use crate::inventory::read_gap::{CutClue, FilePlace, ReadGap, Sample, UnreadableObject};
+use crate::inventory::risk_pods::is_kept_only_for_risks;
 
 /// At most this many warnings are shown.
 const MAX_WARNINGS: usize = 20;
@@ -375,7 +375,7 @@ impl<'q> ObjectCollector<'q> {
                 self.pods.add_ignored_copy(&meta, at)?;
             }
             // This Pod is no component, so its missing fields are not taken as a clue that the text was cut.
-            DecodedObject::Pod(DecodedPod::Kept(pod)) if is_autoscaler_or_etcd_pod(&pod) => {
+            DecodedObject::Pod(DecodedPod::Kept(pod)) if is_kept_only_for_risks(&pod) => {
                 self.pods.add(pod, at)?;
             }
             DecodedObject::Pod(DecodedPod::Kept(pod)) => {

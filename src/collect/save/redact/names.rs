@@ -6,7 +6,8 @@ use crate::inventory::component::Component;
 use crate::inventory::labels::{DOKS_VERSION, HOSTNAME, OWNER_KIND, ROLE_PREFIX, WantedMetadataKeys};
 use crate::inventory::observed::{Meta, Owner};
 use crate::inventory::release::Release;
-use crate::platforms;
+use crate::inventory::risk_pods;
+use crate::platforms::{self, k0s};
 
 /// Label values that Kubernetes and its platforms define, besides those in the platforms' files. They identify nothing.
 const STANDARD_VALUES: &[&str] = &[
@@ -113,8 +114,10 @@ impl Redactor {
     }
 
     pub(super) fn redact_node_name(&self, name: &str) -> String {
-        // A super node of TKE, and the nodes of some upgraders, are recognised by the start of their name.
+        // A super node of TKE, a controller of k0smotron and the nodes of some upgraders are recognised by the start of
+        // their name.
         let start = Some("eklet-").filter(|start| name.starts_with(start));
+        let start = start.or(k0s::is_k0smotron_controller(name).then_some(k0s::K0SMOTRON_PREFIX));
         match start.or_else(|| platforms::node_name_prefix_kept_by_redaction(name)) {
             Some(start) => self.nodes.placeholder_for(&format!("{start}node"), name),
             None => self.nodes.placeholder_for("node", name),
@@ -133,6 +136,7 @@ impl Redactor {
         if STANDARD_VALUES.contains(&value)
             || platforms::redaction_keeps_label_value(value)
             || Component::named(value).is_some()
+            || risk_pods::is_identifying_label_value(value)
         {
             value.to_owned()
         } else {

@@ -79,6 +79,7 @@ pub(super) fn verify_command(reason: &GapReason, kubectl_flags: &str) -> Option<
                 kubectl_flags,
             ));
         }
+        GapReason::NoOperatorsInDump => list_command(Resource::ClusterOperators, None),
         GapReason::InstancesUnread { .. } => pods(COMPONENT_NAMESPACE),
         GapReason::OperatorVersionMissing { component }
         | GapReason::OperatorProgressing { component, .. }

@@ -199,6 +199,9 @@ pub fn gap_reason(reason: &GapReason) -> String {
         GapReason::OperatorMissing { component } => {
             format!("ClusterOperator {component} was not found, so the version of {component} is unknown")
         }
+        GapReason::NoOperatorsInDump => {
+            "the dump has no ClusterOperators, so it was not checked whether they are healthy and allow the upgrade".to_owned()
+        }
         GapReason::CompatibilityUnreported { apiservers, .. } => crate::render::sentences::rollback::unreported_min_compatibility_reason(apiservers),
         GapReason::TargetRefused { target, why } => target_refused_reason(target, why),
     }

@@ -253,6 +253,7 @@ pub(in crate::render) fn missing_list_phrase_command_and_file(
             component: Component::KubeApiserver | Component::KubeControllerManager | Component::KubeScheduler,
             ..
         } if report.lacks_operators => operators("no ClusterOperators"),
+        GapReason::NoOperatorsInDump => operators("no ClusterOperators"),
         GapReason::OperatorMissing { .. } => operators("not all ClusterOperators"),
         _ => return None,
     };

@@ -1,0 +1,70 @@
+//! `--preflight` stops if kubeadm would refuse the upgrade for the version that a Node reports.
+
+use super::risks::{answer, kubeadm_at, of};
+use crate::cli::risks::Dump;
+use crate::runbook::clusters::Page;
+use crate::support::objects::{Object, node};
+
+const RUNS: &str = "v1.35.6";
+const ASK: &str = "-t 1.36";
+
+fn with(other: Object) -> Dump {
+    let hosts = kubeadm_at(RUNS, "3.6.6", |it| it);
+    of(RUNS, hosts.into_iter().chain([other]))
+}
+
+fn virtual_node(version: &str) -> Object {
+    node("old", version).label("type", "virtual-kubelet")
+}
+
+#[test]
+fn every_node_counts_as_it_is_today_and_the_printed_waiver_leads_to_force() {
+    let accepted = "- {key: version-skew/kubelet-post-upgrade, until: 2999-01-01}\n";
+    for (other, flags, waivers) in [
+        (node("old", "v1.32.1"), "--exclude node/old", "[]"),
+        (node("old", "v1.32.1"), "", accepted),
+        (node("old", "v1.35"), "--allow-incomplete", "[]"),
+        (virtual_node("v1.32.1"), "", "[]"),
+        (virtual_node(""), "", "[]"),
+    ] {
+        let dump = with(other);
+        let flags = format!("{ASK} {flags} --accept {}", dump.write("given.yaml", waivers));
+        let report = dump.report(&format!("{flags} --preflight"));
+        assert_eq!(
+            report["gateCauses"],
+            serde_json::json!(["step-refused"]),
+            "{flags}"
+        );
+        let advice = report["preflight"]["advice"].as_array().unwrap().iter();
+        let mut lines = advice.map(|it| it.as_str().unwrap());
+        let printed = lines.find(|it| it.starts_with("- {key: step-refused")).unwrap();
+        Page(dump.run(&format!("{flags} -o runbook")).stdout).lacks("Add `--force`");
+        let flags = format!("{flags} --accept {}", dump.write("printed.yaml", printed));
+        let ran = dump.run(&format!("{flags} --preflight"));
+        ran.ends(0);
+        Page(ran.stdout).has("kubeadm upgrade apply needs --force");
+        Page(dump.run(&format!("{flags} -o runbook")).stdout).has("Add `--force` to `kubeadm upgrade apply`");
+    }
+}
+
+#[test]
+fn a_node_that_kubeadm_accepts_does_not_stop_it() {
+    for (other, flags) in [
+        (node("old", "v1.33.1"), "--exclude node/old"),
+        (virtual_node("v1.33.0-vk-1.2"), ""),
+    ] {
+        let ran = with(other).run(&format!("{ASK} {flags} --preflight"));
+        ran.ends(0);
+        Page(ran.stdout).lacks("--force");
+    }
+}
+
+#[test]
+fn the_runbook_names_a_virtual_node_at_the_step_that_kubeadm_refuses() {
+    let dump = with(virtual_node("v1.33.1"));
+    assert_eq!(answer(&dump, ASK), "GO");
+    let note =
+        "even a virtual one. It refuses this `apply` while one is older than 1.34 or cannot be parsed: `old`";
+    Page(dump.run("-t 1.37 -o runbook").stdout).has(note);
+    Page(dump.run("-t 1.36 -o runbook").stdout).lacks("even a virtual one");
+}
