@@ -208,6 +208,12 @@ components:
       name: pool-label
       schema:
         type: string
+    preflight:
+      description: "Just before an upgrade: GO if it is the plan's next step and no risk stops it, else STOP and exit 2; implies --allow-reached and --fail-on-skip"
+      in: query
+      name: preflight
+      schema:
+        type: boolean
     quiet:
       description: Print only the verdict line (table, wide)
       in: query
@@ -534,6 +540,7 @@ paths:
       - $ref: "#/components/parameters/output"
       - $ref: "#/components/parameters/policy"
       - $ref: "#/components/parameters/pool-label"
+      - $ref: "#/components/parameters/preflight"
       - $ref: "#/components/parameters/quiet"
       - $ref: "#/components/parameters/rollback"
       - $ref: "#/components/parameters/rollout"
@@ -593,6 +600,7 @@ paths:
       - $ref: "#/components/parameters/output"
       - $ref: "#/components/parameters/policy"
       - $ref: "#/components/parameters/pool-label"
+      - $ref: "#/components/parameters/preflight"
       - $ref: "#/components/parameters/quiet"
       - $ref: "#/components/parameters/rollback"
       - $ref: "#/components/parameters/rollout"
@@ -669,6 +677,7 @@ paths:
       - $ref: "#/components/parameters/only"
       - $ref: "#/components/parameters/policy"
       - $ref: "#/components/parameters/pool-label"
+      - $ref: "#/components/parameters/preflight"
       - $ref: "#/components/parameters/quiet"
       - $ref: "#/components/parameters/rollback"
       - $ref: "#/components/parameters/selector"

@@ -2,6 +2,9 @@
 # changes the cluster's version. After the upgrade, --allow-reached lets syncs pass again. The service account is the
 # one of kustomize/rbac.yaml.
 #
+# This checks only version skew, because it also runs when no upgrade is due. It passes beside a control plane node that
+# is down. For the sync that makes the upgrade, add --preflight to the arguments: the answer is then GO or STOP.
+#
 # A selective sync, of only some resources, runs no hook and so is not checked. Self-heal is such a sync: if this Job
 # has failed and somebody then syncs one unrelated resource, self-heal applies the blocked version.
 #

@@ -1,6 +1,9 @@
 # The plan fails if the gate fails, and shows the verdict and the causes. The cause version-skew/upgrade-path is a
 # skipped minor. After the upgrade, allow-reached lets plans pass again.
 #
+# This checks only version skew, because it also runs when no upgrade is due. It passes beside a control plane node that
+# is down. For the plan that you apply as the upgrade, add &preflight=true to the url: the answer is then GO or STOP.
+#
 # Give the cluster's resource `depends_on = [data.http.skew]`. Without it, a run with -target skips this check.
 #
 # If the gate server cannot read the cluster (503), the provider tries again and then fails without the gate server's reason: it is in

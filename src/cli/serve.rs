@@ -58,7 +58,7 @@ pub(super) fn run_http_server(
 /// machine that serves it.
 const FLAGS_ALLOWED_IN_QUERY: &str = "target rollback policy rollout node-step finish-nodes lockstep whole-pools keep-rollback \
     fail-on allow-incomplete allow-reached output selector only sort-by group-by view details fold no-fold no-headers quiet \
-    assume exclude namespace pool-label kubectl-version server-version fail-on-risk fail-on-skip check-drains";
+    assume exclude namespace pool-label kubectl-version server-version fail-on-risk fail-on-skip check-drains preflight";
 
 fn flags_allowed_as_query_parameters() -> impl Iterator<Item = &'static clap::Arg> {
     let flags = command_line_definition().get_arguments();

@@ -191,6 +191,15 @@ impl<'a> ClusterHealth<'a> {
         down
     }
 
+    /// Whether more than one member of etcd on k3s or RKE2 is down, has no vote, or is on a NotReady node. Their leader checks
+    /// all members under one deadline, so one that does not answer can cost the later ones their `EtcdIsVoter`:
+    /// `manageLearners` in <https://github.com/k3s-io/k3s/blob/main/pkg/etcd/etcd.go>.
+    pub(crate) fn are_several_etcd_members_down(&self) -> bool {
+        let is_down = |node: &&Node| node.is_not_ready() || self.why_etcd_is_down_on(node).is_some();
+        let members = self.inventory.nodes.iter().filter(|it| it.has_etcd_role());
+        members.filter(is_down).count() > 1
+    }
+
     /// Why etcd is down on this host: its member does not run, or is missing. `None` if neither is so.
     pub(crate) fn why_etcd_is_down_on(&self, node: &Node) -> Option<DownReason> {
         let own = self

@@ -13,6 +13,7 @@ mod risks;
 mod seen;
 mod snapshot;
 mod stages;
+mod ways_on;
 
 pub use error::Error;
 #[cfg(feature = "live")]

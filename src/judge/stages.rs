@@ -42,7 +42,20 @@ pub fn judge_inventory(
 
 impl ClusterToJudge {
     /// Checks the cluster and plans its upgrade, as it would be with `--assume` applied and after `completed_steps`.
-    pub(crate) fn judge(mut self, options: &Options, completed_steps: &[Step]) -> Result<Judgement, Error> {
+    pub(crate) fn judge(self, options: &Options, completed_steps: &[Step]) -> Result<Judgement, Error> {
+        let spare =
+            ((options.preflight || options.verify) && completed_steps.is_empty()).then(|| self.clone());
+        let mut judgement = self.judge_once(options, completed_steps)?;
+        judgement.way_past_nodes = spare.and_then(|it| it.find_way_past_nodes(&judgement, options));
+        Ok(judgement)
+    }
+
+    /// The same without the trials that find a way on.
+    pub(super) fn judge_once(
+        mut self,
+        options: &Options,
+        completed_steps: &[Step],
+    ) -> Result<Judgement, Error> {
         let goal = TargetVersion::from_question(&options.question, &self.inventory, true);
         let patch = goal.filter(|it| it.release.has_patch() && !options.question.rollback);
         let Some(gap) =
@@ -178,6 +191,7 @@ impl ClusterToJudge {
             outcome: progress.outcome,
             asks_for_drains: options.check_drains,
             preflight: Preflight::default(),
+            way_past_nodes: None,
             unmatched_excludes: self.unmatched_excludes,
             cordoned_hosts: progress.cordoned_hosts,
             leaving: progress.leaving,

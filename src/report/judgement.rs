@@ -5,7 +5,7 @@ use std::ops::Deref;
 use super::as_read::AsRead;
 use super::good_until::SupportedControlPlaneMinors;
 use super::model::Report;
-use super::preflight::Preflight;
+use super::preflight::{Preflight, WayOn};
 use crate::advice::Advice;
 use crate::collect::masking::SecretMasker;
 use crate::plan::facts::PlanFacts;
@@ -81,6 +81,8 @@ pub struct Judgement {
     /// Whether `--check-drains` was typed.
     pub(crate) asks_for_drains: bool,
     pub(crate) preflight: Preflight,
+    /// How to go on without the nodes of the steps for which `--preflight` stops, or without those that `--verify` finds left.
+    pub(crate) way_past_nodes: Option<WayOn>,
     /// Whether a node was read from a row of a printed table, and not from a Node object.
     pub(crate) has_table_rows: bool,
     /// Whether a dump has the pods of OpenShift's control plane, and not the ClusterOperators with their versions.

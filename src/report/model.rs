@@ -509,3 +509,9 @@ impl Report {
         }
     }
 }
+
+impl ProxyRow {
+    pub(crate) const fn is_of_daemon_set(&self) -> bool {
+        matches!(self.workload, Some(Workload::Owned(_) | Workload::Outside(_)))
+    }
+}

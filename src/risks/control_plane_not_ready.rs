@@ -90,7 +90,8 @@ fn find_not_ready_control_plane(context: &RiskContext<'_>, found: &mut RiskColle
         let container = match down {
             DownReason::Container(container) => Some(container),
             DownReason::NoVote(_) => {
-                add(Evidence::EtcdWithoutVote, VOTES, node);
+                let may_be_healthy = runs.are_several_etcd_members_down();
+                add(Evidence::EtcdWithoutVote { may_be_healthy }, VOTES, node);
                 continue;
             }
             _ if node.is_some_and(is_dead_server) => continue,

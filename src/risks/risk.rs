@@ -156,7 +156,10 @@ pub(crate) enum Evidence {
     /// The Lease of a k0s controller is released or stale.
     ControllerDown,
     /// k3s or RKE2 reports that the member of etcd on these nodes has no vote.
-    EtcdWithoutVote,
+    EtcdWithoutVote {
+        /// Whether several members count as down, so that one of them may be the cause for all.
+        may_be_healthy: bool,
+    },
     Missing(MissingStaticPods),
     /// A control plane component or a member of etcd does not run. Without `container`, the pod is on a worker that is
     /// NotReady.

@@ -117,6 +117,12 @@ impl GateServer {
         let question = self
             .program
             .parse_report_request(&query_parameters, context.as_deref())?;
+        // The last check before an upgrade must not rest on an earlier read.
+        let max_age = if question.options.preflight {
+            Duration::ZERO
+        } else {
+            max_age
+        };
         Ok(ParsedRequest {
             question,
             context,

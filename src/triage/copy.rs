@@ -23,7 +23,10 @@ pub(super) fn copy_command_or_names_at_cursor<H: ViewBackend>(app: &mut App<H>) 
         .flatten()
         .flat_map(StepTasks::command_blocks_with_their_task);
     let commands = blocks.map(|(_, text)| text.to_owned()).collect();
-    let reason = work.iter().flatten().find_map(StepTasks::reason_not_to_run_now);
+    let reason = work
+        .iter()
+        .flatten()
+        .find_map(|it| it.reason_not_to_run_now(!app.state.what_ifs.is_empty()));
     let command = work.map(|work| next_command_block_to_copy(app, &work?));
     // A live update can put another step under the cursor, or take commands out of this one.
     let before = app.state.commands.replace(commands);

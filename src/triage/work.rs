@@ -80,12 +80,15 @@ impl<'a> StepTasks<'a> {
 
     /// Why the user should not run this step's commands now, such as that an earlier step comes first, or that they rest
     /// on assumed versions or on a table of nodes and may be wrong. `None` if there is no such reason, or no command.
-    pub(super) fn reason_not_to_run_now(&self) -> Option<&'static str> {
+    /// With what-ifs, pane 3 has their plan, and not the real one.
+    pub(super) fn reason_not_to_run_now(&self, has_what_ifs: bool) -> Option<&'static str> {
         let blocks = self.command_blocks_with_their_task();
         if blocks.is_empty() {
             None
         } else if !self.report.assumed.is_empty() {
             Some("this step is of a what-if")
+        } else if self.step.number > 1 && has_what_ifs {
+            Some("step 1 without what-ifs comes first")
         } else if self.step.number > 1 {
             Some("step 1 of pane 3 comes first")
         } else if self.report.advice().has_cordoned_host && self.tasks.iter().any(|task| task.drains) {

@@ -7,7 +7,7 @@ use crate::render::sentences::UpgradeBlockers;
 use crate::render::{node_rows, sentences};
 use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::good_until::NewestSupportedMinor;
-use crate::report::{Judgement, Report, TargetKind};
+use crate::report::{Judgement, Report, Stop, TargetKind};
 
 /// How many of the pools that block an upgrade are named in a cluster's table row. The others are only counted.
 const MAX_NAMED_POOLS: usize = 2;
@@ -25,10 +25,11 @@ pub(crate) enum ClusterListColumn {
     BlockingPools,
     Risks,
     GoodUntil,
+    Taken,
 }
 
 impl ClusterListColumn {
-    pub(crate) const ALL: [Self; 11] = [
+    pub(crate) const ALL: [Self; 12] = [
         Self::Cluster,
         Self::Server,
         Self::Target,
@@ -40,9 +41,10 @@ impl ClusterListColumn {
         Self::BlockingPools,
         Self::Risks,
         Self::GoodUntil,
+        Self::Taken,
     ];
 
-    /// The columns that these clusters need: the target only where targets differ, pools and risks only if there are any.
+    /// The columns that these clusters need: the target only where targets differ, pools, risks and dates only if there are any.
     pub(crate) fn needed_for_fleet(fleet: &Fleet) -> Vec<Self> {
         let judged = || fleet.rows.iter().filter(|row| row.unjudged.is_none());
         let targets_differ = row::target_common_to_all_clusters(fleet).is_none()
@@ -55,6 +57,7 @@ impl ClusterListColumn {
             Self::Target => targets_differ,
             Self::BlockingPools => any_blocks,
             Self::Risks => judged().any(|row| !row.report.risks().is_empty()),
+            Self::Taken => judged().any(|row| column.cell_text(row).is_some()),
             _ => true,
         };
         Self::ALL.into_iter().filter(is_needed).collect()
@@ -73,6 +76,7 @@ impl ClusterListColumn {
             Self::BlockingPools => "BLOCKING POOLS",
             Self::Risks => "RISKS",
             Self::GoodUntil => "GOOD UNTIL",
+            Self::Taken => "TAKEN",
         }
     }
 
@@ -87,7 +91,7 @@ impl ClusterListColumn {
     /// 100.
     pub(crate) const fn importance_on_narrow_terminal(self) -> u8 {
         match self {
-            Self::Cluster | Self::Target | Self::Verdict => 100,
+            Self::Cluster | Self::Target | Self::Verdict | Self::Taken => 100,
             Self::BlockingPools => 90,
             Self::GoodUntil => 85,
             Self::Risks => 80,
@@ -126,6 +130,12 @@ impl ClusterListColumn {
             Self::Verdict => {
                 row::preflight_answer(row).map_or_else(|| row::verdict_words(row), |it| it.word().to_owned())
             }
+            Self::UpgradeFirst if report.preflight.is_asked => {
+                let stops = report.stops().into_iter().filter(Stop::asks_for_upgrade);
+                let nodes: BTreeSet<&String> = stops.flat_map(|it| it.nodes).collect();
+                counted(nodes.len(), report.in_policy.is_some())
+            }
+            Self::Taken => sentences::time_of_dump(report)?.strftime("%F").to_string(),
             Self::UpgradeFirst if report.target.is_some() => {
                 // A patch has no path, and no node must go before it.
                 let is_patch = report.target.iter().any(|it| it.kind == TargetKind::Patch);
@@ -147,8 +157,8 @@ impl ClusterListColumn {
         })
     }
 
-    /// What this column has for a cluster in CSV; empty if it has no value. It differs from the table: all nodes that block
-    /// the target are counted, all that blocks is named, and the verdict stays with `--preflight`.
+    /// What this column has for a cluster in CSV; empty if it has no value. It differs from the table: without `--preflight`,
+    /// all nodes that block the target are counted, all that blocks is named, and the verdict stays with `--preflight`.
     pub(super) fn csv_field(self, row: &FleetRow) -> String {
         let is_judged = row.unjudged.is_none();
         let blocking = || {
@@ -158,7 +168,9 @@ impl ClusterListColumn {
         };
         match self {
             Self::Verdict => row::verdict_words(row),
-            Self::UpgradeFirst if is_judged && blocking() > 0 => blocking().to_string(),
+            Self::UpgradeFirst if is_judged && !row.report.preflight.is_asked && blocking() > 0 => {
+                blocking().to_string()
+            }
             Self::BlockingPools if is_judged => {
                 blocking_components_and_pools(&row.report, usize::MAX).unwrap_or_default()
             }

@@ -75,8 +75,19 @@ fn is_done_only_for_control_plane(row: &FleetRow) -> bool {
 pub(super) fn explanation_below_cluster_row(row: &FleetRow) -> Option<String> {
     match &row.unjudged {
         Some(why) => Some(why.clone()),
-        None => needs_explanation_below_row(row).then(|| sentences::unshortened_headline(&row.report)),
+        None => needs_explanation_below_row(row).then(|| explanation(&row.report)),
     }
+}
+
+/// The first line of a cluster's own report. STOP has no lines "Gate fails", so it ends with the waivers that have expired.
+fn explanation(report: &Judgement) -> String {
+    let causes = report
+        .gate_failure_causes()
+        .take_while(|_| report.preflight.is_asked);
+    let expired = sentences::expired_waiver_sentences(report, causes);
+    [vec![sentences::unshortened_headline(report)], expired]
+        .concat()
+        .join(" · ")
 }
 
 /// The lines below a cluster's row in Markdown and HTML, which list every answer after the table: why the preflight check
@@ -296,19 +307,23 @@ fn name_verdict_and_waivers_line(row: &FleetRow, fields_of: impl Fn(&Judgement) 
 pub(crate) fn human_readable_cluster_line(row: &FleetRow) -> String {
     name_verdict_and_waivers_line(row, |report| {
         if needs_explanation_below_row(row) {
-            return vec![sentences::unshortened_headline(report)];
+            return vec![explanation(report)];
         }
-        let mut fields = sentences::verdict_line_fields(report);
+        let mut fields = if report.preflight_answer().is_some() || report.verify_answer().is_some() {
+            sentences::verdict_line_fields(report)
+        } else {
+            sentences::verdict_fields_for_people(report)
+        };
         fields.retain(|field| *field != row.names[0]);
         fields
     })
 }
 
 /// The lines "NAME: Gate fails: …", which say why a cluster fails a pipeline. Causes that its verdict implies are left
-/// out.
+/// out, and STOP names its causes itself.
 pub(super) fn gate_failure_lines(row: &FleetRow) -> Vec<String> {
     let named = named_in_explanation(row, needs_explanation_below_row(row));
-    let judged = row.unjudged.is_none().then_some(&row.report);
+    let judged = (row.unjudged.is_none() && preflight_answer(row).is_none()).then_some(&row.report);
     prefix_with_cluster_name(
         row,
         judged

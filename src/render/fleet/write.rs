@@ -96,7 +96,8 @@ fn write_junit(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
 fn write_csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let mut writer = Writer::from_writer(out);
     // Programs read the columns by position, so the later ones follow the verdict line.
-    let (later, first): (Vec<_>, Vec<_>) = ClusterListColumn::ALL.into_iter().partition(|column| {
+    let columns = (ClusterListColumn::ALL.into_iter()).filter(|it| *it != ClusterListColumn::Taken);
+    let (later, first): (Vec<_>, Vec<_>) = columns.partition(|column| {
         matches!(
             column,
             ClusterListColumn::Target

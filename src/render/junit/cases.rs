@@ -104,7 +104,7 @@ pub(super) fn test_cases_of_report<'a>(
 /// The test case that says whether a pipeline may continue. The test report has a failure exactly if the pipeline stops.
 fn gate_case(report: &Judgement) -> TestCase {
     let line = sentences::verdict_line(report);
-    let advice = sentences::preflight::advice_for_failed_preflight(report).join(" ");
+    let advice = sentences::preflight::advice_for_failed_preflight(report).join(" · ");
     let mut message = sentences::append_gate_failure_reasons(report, line.clone());
     if !advice.is_empty() {
         message = format!("{message} · {advice}");

@@ -108,7 +108,7 @@ fn cluster_status_lines(judgement: &Judgement) -> Vec<String> {
         let (headline, below) = sentences::headline_and_overflow_lines(judgement);
         [vec![headline], below].concat()
     } else {
-        vec![sentences::verdict(judgement)]
+        vec![sentences::verdict_fields_for_people(judgement).join(" · ")]
     };
     lines.extend(sentences::note_on_nodes_left_for_later_plan(judgement));
     lines.extend(judgement.assumed.iter().map(sentences::assumed));

@@ -232,8 +232,7 @@ pub(super) fn notices_below_headline(report: &Judgement) -> Vec<String> {
     notices.extend(report.excluded.iter().map(sentences::excluded_nodes_text));
     notices.extend(sentences::note_on_limits_of_drain_check(report).map(str::to_owned));
     notices.extend(sentences::what_decided_gate_text(report));
-    let what_to_do = sentences::preflight::advice_for_failed_preflight(report);
-    notices.extend((!what_to_do.is_empty()).then(|| what_to_do.join(" ")));
+    notices.extend(sentences::preflight::advice_for_failed_preflight(report));
     notices
 }
 

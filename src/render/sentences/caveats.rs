@@ -15,6 +15,8 @@ pub(super) fn clauses_for_problems_besides_verdict<'a>(
 ) -> Vec<HeadlineClause> {
     let clause = |caveat| match caveat {
         Caveat::ControlPlaneDown(own) => Some(control_plane_risk_clause(own)),
+        Caveat::WouldStop(own) => Some(risk::headline_clause(own)),
+        Caveat::WouldBeRefused(own) => Some(super::preflight::refusal_text(own).into()),
         Caveat::KubeProxyDown(own) => Some(
             HeadlineClause::with_short_form(risk::title(own), risk::title_without_nodes(own))
                 .naming_risk(own),

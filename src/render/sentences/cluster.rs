@@ -38,14 +38,18 @@ pub(crate) fn cluster_summary_line_parts(report: &Report) -> Vec<String> {
 }
 
 /// How old a dump is: "taken 3 days ago".
-pub(super) fn dump_age_phrase(report: &Report) -> Option<String> {
+pub(in crate::render) fn dump_age_phrase(report: &Report) -> Option<String> {
     Some(format!("taken {}", age_phrase(report.source.age_seconds?)))
 }
 
 /// When a dump was taken: "dump taken 2026-11-03 09:30 UTC". A document is read later, when an age would be wrong.
 pub(in crate::render) fn dump_taken_at_text(report: &Report) -> Option<String> {
-    let taken: Timestamp = report.source.captured_at.as_ref()?.parse().ok()?;
-    Some(format!("dump taken {}", taken.strftime(TIME)))
+    Some(format!("dump taken {}", time_of_dump(report)?.strftime(TIME)))
+}
+
+/// When a dump was taken, if it records that. `None` for a live cluster.
+pub(in crate::render) fn time_of_dump(report: &Report) -> Option<Timestamp> {
+    report.source.captured_at.as_ref()?.parse().ok()
 }
 
 /// When a live cluster was read: "read 2026-11-03 09:30 UTC".
@@ -115,7 +119,7 @@ fn apiserver_version_range_text(report: &Report, effective_minor: Minor) -> Opti
 }
 
 /// The name of the cluster for people. A cluster of several files is named after the file with its nodes.
-fn short_cluster_name(source: &Source) -> String {
+pub(in crate::render) fn short_cluster_name(source: &Source) -> String {
     if source.mode == Mode::Example {
         return "example (no cluster was contacted)".to_owned();
     }

@@ -125,7 +125,7 @@ pub(crate) fn verdict_with_gate_failure_reasons(report: &Judgement) -> String {
         .into_iter()
         .map(|reason| GateClause::GateFails(report.masker.mask(&reason)));
     join_with_one_gate_fails_prefix(
-        [GateClause::Plain(super::verdict(report))]
+        [GateClause::Plain(super::verdict_line(report))]
             .into_iter()
             .chain(reasons),
         " · ",

@@ -32,6 +32,16 @@ pub(super) fn control_plane_down_clause(report: &Judgement) -> Option<HeadlineCl
         .map(caveats::control_plane_risk_clause)
 }
 
+/// The caveats for which the preflight check would stop, other than a control plane that is down.
+fn clauses_for_what_would_stop_upgrade(
+    report: &Judgement,
+    pools: &PoolsOfNodes<'_>,
+) -> impl Iterator<Item = HeadlineClause> + use<> {
+    let mut stopping = report.caveats_to_answer();
+    stopping.retain(|it| matches!(it, Caveat::WouldStop(_) | Caveat::WouldBeRefused(_)));
+    caveats::clauses_for_problems_besides_verdict(stopping, report, pools).into_iter()
+}
+
 pub(super) fn headline_for_target(
     report: &Judgement,
     target: &TargetAsked,
@@ -53,7 +63,10 @@ pub(super) fn headline_for_target(
         target.text,
         exclusions_and_assumptions_phrase(report, even)
     );
-    if let Some(free) = last_minor_before_blocker(report).filter(|_| report.assumed.is_empty()) {
+    if let Some(free) = last_minor_before_blocker(report)
+        && report.assumed.is_empty()
+        && report.nodes_that_plan_begins_with().is_empty()
+    {
         head = format!("{head}, free up to {free}");
     }
     let buts: Vec<HeadlineClause> = out_of_policy_today_clause(report, pools)
@@ -91,7 +104,9 @@ pub(super) fn headline_for_target(
             (plain(), clauses.map(HeadlineClause::from).collect())
         }
     };
+    let is_ready = report.verdict == Verdict::Ready;
     line.with_clauses(control_plane_down_clause(report))
+        .with_clauses(clauses_for_what_would_stop_upgrade(report, pools).filter(|_| is_ready))
         .with_clauses(answer)
         .with_clauses(buts)
         .with_clauses(upgrade_count_clause(report))
@@ -123,9 +138,14 @@ pub(super) fn headline_for_today(report: &Judgement, pools: &PoolsOfNodes<'_>) -
                 _ => String::new(),
             };
             let answer = format!("IN POLICY{when}{instead}");
-            let line = match control_plane_down_clause(report) {
-                Some(unwell) => Headline::starting_with_verdict_then_but(&answer).with_clauses([unwell]),
-                None => Headline::new(answer),
+            let down = control_plane_down_clause(report).into_iter();
+            let buts: Vec<_> = down
+                .chain(clauses_for_what_would_stop_upgrade(report, pools))
+                .collect();
+            let line = if buts.is_empty() {
+                Headline::new(answer)
+            } else {
+                Headline::starting_with_verdict_then_but(&answer).with_clauses(buts)
             };
             line.with_ending(&format!(".{}", sentence_on_next_minor_upgrade(report, pools)))
         }

@@ -10,7 +10,6 @@ use super::progress::is_target_refused_as_already_running;
 use super::under_way::is_current_warning_or_blocker;
 use super::waivers::{expired_waiver_sentences, waivers_in_force};
 use crate::hints::Choice;
-use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::inventory::gap::GapReason;
 use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, Verdict};
@@ -219,9 +218,7 @@ fn advice_to_replace_newer_workers(report: &Judgement) -> Option<String> {
         .iter()
         .filter(|row| row.is_judged())
         .flat_map(|row| &row.kube_proxy);
-    let comes_back = proxies.any(|it| {
-        it.minor > Some(minor) && matches!(it.workload, Some(Workload::Owned(_) | Workload::Outside(_)))
-    });
+    let comes_back = proxies.any(|it| it.minor > Some(minor) && it.is_of_daemon_set());
     (newer.into_iter().all(goes_with_workers) && !comes_back)
         .then(|| format!("To stay at {minor}, replace the newer workers"))
 }

@@ -52,6 +52,7 @@ pub use pools::PoolsOfNodes;
 pub(crate) use pools::pool_list_within_width;
 pub use rollback::target;
 pub(crate) use step_lines::StepLine;
+pub(super) use verdict::verdict_fields_for_people;
 pub(crate) use verdict::{SCOPE, excluded_nodes_text, missing_data_counts_text};
 pub use verdict::{assumed, summary, today, verdict};
 pub use waivers::waiver_notes;
@@ -60,7 +61,10 @@ pub(crate) use waivers::{lines_of_waivers_in_force, waiver_line};
 
 pub(super) use blockers::UpgradeBlockers;
 pub(crate) use cluster::cluster_summary_line_parts;
-pub(super) use cluster::{cluster_read_at_text, cluster_summary_without_dump_age, dump_taken_at_text};
+pub(super) use cluster::{
+    cluster_read_at_text, cluster_summary_without_dump_age, dump_age_phrase, dump_taken_at_text,
+    short_cluster_name, time_of_dump,
+};
 pub(crate) use first_line::{headline_and_overflow_lines, summary_lines, verdict_line};
 pub(super) use first_line::{named_in_headline, verdict_line_fields};
 pub(super) use first_line::{summary_text_for_json, unshortened_headline};

@@ -276,14 +276,18 @@ pub(in crate::render) fn note_on_nodes_left_below_target(
     plan: &Plan,
     target: &str,
 ) -> String {
-    let (left, all) = (plan.optional.len(), report.summary().judged);
+    let (left, all) = (nodes_that_stay_older(report, plan), report.summary().judged);
     let every = if left == all && all > 1 { "All " } else { "" };
-    let stay = match left {
+    let nodes = (left > 0).then(|| format!("{every}{}", count_with_noun(left, "node")));
+    let kube_proxy = (left < plan.optional.len()).then(|| "kube-proxy".to_owned());
+    let who: Vec<String> = nodes.into_iter().chain(kube_proxy).collect();
+    let is_one = who.len() == 1 && left <= 1;
+    let stay = match is_one {
         _ if report.advice().older_may_move => "may stay",
-        1 => "stays",
-        _ => "stay",
+        true => "stays",
+        false => "stay",
     };
-    let them = if left == 1 { "it" } else { "them" };
+    let them = if is_one { "it" } else { "them" };
     // The hint for `--lockstep` is then beside this line, and that flag upgrades them too.
     let has_other_hint = report.plan_facts.nodes_lagging_beyond_platform_limit().is_some();
     let hint = if plan.direction == Direction::Up && !plan.finish_nodes && !has_other_hint {
@@ -292,9 +296,20 @@ pub(in crate::render) fn note_on_nodes_left_below_target(
         String::new()
     };
     format!(
-        "{every}{} {stay} older than {target}, within policy.{hint}",
-        count_with_noun(left, "node")
+        "{} {stay} older than {target}, within policy.{hint}",
+        who.join(" and ")
     )
+}
+
+/// How many of the plan's optional nodes stay older themselves. On the others, only the pod of a kube-proxy workload does.
+fn nodes_that_stay_older(report: &Judgement, plan: &Plan) -> usize {
+    let Some(rest) = report.rest.as_ref().filter(|it| !it.is_rollback) else {
+        return plan.optional.len();
+    };
+    let last = (plan.steps.iter()).filter(|it| it.moves_kubelets() && it.to == rest.goal.minor());
+    let arriving: foldhash::HashSet<&String> = last.flat_map(|it| &it.nodes).collect();
+    let stays = |node: &&String| rest.short.binary_search(node).is_ok() && !arriving.contains(node);
+    plan.optional.iter().filter(stays).count()
 }
 
 /// The cost of each other way to plan, with its flag, where it differs from that of this plan.

@@ -97,6 +97,21 @@ impl<'a> PoolsOfNodes<'a> {
         lists.join("; ")
     }
 
+    /// Lists all pools of these nodes, with their names where they are few: "db (3 nodes), web (web-1, web-7)".
+    pub(super) fn list_every_pool_of(&self, nodes: &[impl AsRef<str>]) -> String {
+        let GroupedNodes { pools, loose } = self.group_by_pool(nodes);
+        let listed = pools.iter().map(|(pool, own)| match self.size_of(pool) {
+            size if own.len() < size && own.len() <= NAMED => format!("{pool} ({})", own.join(", ")),
+            size => pool_with_node_count(pool, own.len(), size),
+        });
+        let others = (!loose.is_empty()).then(|| names(&loose, FEW));
+        Vec::from_iter(listed.chain(others)).join(", ")
+    }
+
+    fn size_of(&self, pool: &str) -> usize {
+        *(self.sizes.get(&Some(pool)).or(self.sizes.get(&None))).unwrap_or(&0)
+    }
+
     /// Names these nodes in a sentence: "pools gpu (2 nodes) and kafka (3 nodes)", "563 nodes in pools a, b, c and 9
     /// more".
     pub(in crate::render) fn phrase_for_nodes(&self, nodes: &[impl AsRef<str>]) -> String {
@@ -180,10 +195,9 @@ impl<'a> PoolsOfNodes<'a> {
     }
 
     fn names_with_node_counts(&self, pools: &[(&str, Vec<&str>)]) -> String {
-        let size = |pool| *(self.sizes.get(&Some(pool)).or(self.sizes.get(&None))).unwrap_or(&0);
         let sized = pools
             .iter()
-            .map(|(pool, nodes)| pool_with_node_count(pool, nodes.len(), size(*pool)));
+            .map(|(pool, nodes)| pool_with_node_count(pool, nodes.len(), self.size_of(pool)));
         join_with_and(&sized.collect::<Vec<_>>())
     }
 

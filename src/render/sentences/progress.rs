@@ -10,6 +10,7 @@ use super::headline::{
 use super::health::LEFT_AND_LEAVING;
 use super::line::{Headline, HeadlineClause};
 use super::pools::PoolsOfNodes;
+use super::preflight::exclude_flags;
 use super::rest::{
     clauses_for_components_not_at_target, n_of_all_nodes_phrase, nodes_below_target_phrase,
     note_on_nodes_not_included_in_upgrade, note_on_unconfirmed_vendor_build, release_range_text,
@@ -18,14 +19,23 @@ use super::rest::{
 use super::risk;
 use crate::inventory::component::Component;
 use crate::plan::rest::TargetProgress;
-use crate::report::{GateFailureCause, Judgement, TargetKind, UpgradeOutcome, Verdict, VerifyAnswer};
+use crate::report::{GateFailureCause, Judgement, TargetKind, UpgradeOutcome, Verdict, VerifyAnswer, WayOn};
 
 /// The first line that says whether an upgrade is done, or what is left. `None` if the target is still ahead, or the
 /// report is only about today.
 pub(super) fn upgrade_progress_headline(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Option<Headline> {
     match report.verify_answer() {
         Some(VerifyAnswer::Done) => return Some(headline_for_finished_upgrade(report, pools)),
-        Some(VerifyAnswer::NotDone) => return Some(headline_for_failed_verification(report, pools)),
+        Some(VerifyAnswer::NotDone) => {
+            let line = headline_for_failed_verification(report, pools);
+            return Some(match &report.way_past_nodes {
+                Some(WayOn::Exclude(nodes)) => {
+                    let them = if nodes.len() == 1 { "it" } else { "them" };
+                    line.with_ending(&format!(". To go on without {them}: {}", exclude_flags(nodes)))
+                }
+                _ => line,
+            });
+        }
         Some(VerifyAnswer::Unknown) => {
             return Some(headline_for_unknown_progress(
                 &headline_opening_words("UNKNOWN", report),

@@ -45,7 +45,7 @@ fn control_plane_health_risk_title(risk: &Risk) -> Option<String> {
         }
         (Evidence::ControllerDown, [host]) => format!("controller {host} does not run"),
         (Evidence::ControllerDown, hosts) => format!("controllers {} do not run", names(hosts, NAMES)),
-        (Evidence::EtcdWithoutVote, nodes) => {
+        (Evidence::EtcdWithoutVote { .. }, nodes) => {
             format!("etcd on {} has no vote (EtcdIsVoter=False)", names(nodes, NAMES))
         }
         (Evidence::Missing(own), nodes) => {
@@ -204,7 +204,7 @@ pub(in crate::render) fn title_without_nodes(risk: &Risk) -> String {
             }
         }
         Evidence::ControlPlaneNodeNotReady => "A control plane node is NotReady".to_owned(),
-        Evidence::EtcdWithoutVote => "etcd has a member without a vote".to_owned(),
+        Evidence::EtcdWithoutVote { .. } => "etcd has a member without a vote".to_owned(),
         Evidence::ControllerDown => "A k0s controller does not run".to_owned(),
         Evidence::Missing(own) => format!("{} on a control plane node", missing_components_phrase(own)),
         Evidence::NotRunning { name, container } => match container {
@@ -341,6 +341,11 @@ pub(crate) fn remediation(risk: &Risk) -> String {
     } else {
         "this step"
     };
+    remediation_before(risk, step)
+}
+
+/// The same with these words for the step, such as "the upgrade".
+pub(super) fn remediation_before(risk: &Risk, step: &str) -> String {
     match &risk.evidence {
         Evidence::ImageEnds { instead, refusal: Some(refusal), .. } => format!("{instead} {refusal}"),
         Evidence::ImageEnds { instead, .. }
@@ -354,7 +359,7 @@ pub(crate) fn remediation(risk: &Risk) -> String {
         Evidence::EtcdPatch { etcd, needed, chosen_by, has_newer_server, .. } => {
             embedded_etcd_patch_remedy(etcd, needed, *chosen_by, *has_newer_server)
         }
-        Evidence::KubeadmEtcd { upgrade, patch, .. } => kubeadm_etcd_remedy(&upgrade.needs, *patch),
+        Evidence::KubeadmEtcd { upgrade, patch, .. } => kubeadm_etcd_remedy(&upgrade.needs, *patch, step),
         Evidence::TalosEnds { talos, last, .. } => {
             let next = talos.minor.unwrap_or_default().saturating_add(1);
             format!(
@@ -397,7 +402,11 @@ pub(crate) fn remediation(risk: &Risk) -> String {
             format!("Repair these nodes before {step}, so that the control plane keeps serving while another node restarts.")
         }
         Evidence::ControllerDown => START_CONTROLLER.to_owned(),
-        Evidence::EtcdWithoutVote => format!(
+        Evidence::EtcdWithoutVote { may_be_healthy: true } => format!(
+            "One member that is down can make the leader report healthy ones as without a vote. Find the one that is down, \
+             and repair it before {step}. Restart no other server: that can cost etcd its quorum."
+        ),
+        Evidence::EtcdWithoutVote { .. } => format!(
             "The reason of that Node condition says whether the member is unhealthy, still joining, or no member. Repair it \
              before {step}: a restart of another server can cost etcd its quorum."
         ),
@@ -501,28 +510,32 @@ fn embedded_etcd_patch_remedy(
     )
 }
 
-fn kubeadm_etcd_remedy(needed_etcd_version: &semver::Version, how_to_patch: EtcdPatchBy) -> String {
+fn kubeadm_etcd_remedy(
+    needed_etcd_version: &semver::Version,
+    how_to_patch: EtcdPatchBy,
+    step: &str,
+) -> String {
     let tag = format!(
         "etcd.local.imageTag in the ConfigMap kubeadm-config to an image of {needed_etcd_version} or a later patch"
     );
     let waiver = "If you set the tag only for this step, or pass --etcd-upgrade=false, accept this risk with a waiver.";
     match how_to_patch {
         EtcdPatchBy::TagBefore(minor) => format!(
-            "Just before this step, set {tag}. Then run 'kubeadm upgrade apply' for the running patch of {minor} on one control plane \
+            "Just before {step}, set {tag}. Then run 'kubeadm upgrade apply' for the running patch of {minor} on one control plane \
              node, and 'kubeadm upgrade node' on the others, one at a time. Then remove the tag. Both commands discard manual \
              edits to the manifests, the kubelet's configuration, CoreDNS and kube-proxy, so back up etcd and follow the \
              runbook's warnings for them. {waiver}"
         ),
         EtcdPatchBy::TagInStep => format!(
-            "First set {tag}. This step then installs that; remove the tag after it, as the runbook says. {waiver}"
+            "First set {tag}, which {step} then installs. Remove the tag after it, as the runbook says. {waiver}"
         ),
         EtcdPatchBy::Kubespray(minor) => format!(
-            "Just before this step, use a Kubespray release that has etcd {needed_etcd_version} or a later patch. Leave kube_version at the \
-             running patch of {minor}, and run the play for kube_control_plane:etcd as in this step, with its warnings."
+            "Just before {step}, use a Kubespray release that has etcd {needed_etcd_version} or a later patch. Leave kube_version at the \
+             running patch of {minor}, and run the play for kube_control_plane:etcd as in {step}, with its warnings."
         ),
         EtcdPatchBy::Hand(kubeadm) => format!(
             "First upgrade these members to {needed_etcd_version} as etcd describes it, because kubeadm {kubeadm} may fail to start that \
-             etcd. Before this step, etcd.local.imageTag in the ConfigMap kubeadm-config must not name that minor version \
+             etcd. Before {step}, etcd.local.imageTag in the ConfigMap kubeadm-config must not name that minor version \
              of etcd either."
         ),
     }
@@ -596,7 +609,7 @@ pub(crate) fn command_to_verify_risk(risk: &Risk, kubectl_flags: &str) -> Option
         | Evidence::KubeProxy { first: container, .. } => log_command(container, kubectl_flags),
         Evidence::NotRunning { container: None, .. }
         | Evidence::ControlPlaneNodeNotReady
-        | Evidence::EtcdWithoutVote
+        | Evidence::EtcdWithoutVote { .. }
         | Evidence::NoKubeProxy
         | Evidence::NotReady(_) => describe_node_command(risk.nodes().first()?, kubectl_flags),
         Evidence::ControllerDown => format!("kubectl get leases -n {LEASE_NAMESPACE}{kubectl_flags}"),

@@ -13,6 +13,8 @@ use crate::report::{Assumed, Excluded, Judgement, OutToday, Report, Severity, Su
 pub(crate) const SCOPE: &str =
     "only version skew is checked; removed APIs, webhooks and add-ons are not checked";
 
+const NO_NODE_FIRST: &str = "no node must be upgraded first";
+
 /// The verdict line of `-q` and `summary.text`. Programs read it, so its words must not change.
 ///
 /// Its fields are the verdict, the cluster, what must be upgraded first, what is out of policy today, what was not assessed,
@@ -20,6 +22,19 @@ pub(crate) const SCOPE: &str =
 /// is only about today.
 pub fn verdict(report: &Judgement) -> String {
     verdict_fields(report).join(" · ")
+}
+
+/// The fields of the verdict line in a document for people, which must agree with the first steps of its plan.
+pub(in crate::render) fn verdict_fields_for_people(report: &Judgement) -> Vec<String> {
+    let (first, judged) = (
+        report.nodes_that_plan_begins_with().len(),
+        report.summary().judged,
+    );
+    let by_plan = |field: String| match first {
+        1.. if field == NO_NODE_FIRST => format!("the plan begins with {}", of(first, judged, "node")),
+        _ => field,
+    };
+    verdict_fields(report).into_iter().map(by_plan).collect()
 }
 
 pub(super) fn verdict_fields(report: &Judgement) -> Vec<String> {
@@ -93,7 +108,7 @@ fn nodes_to_upgrade_first_text(report: &Report) -> Option<String> {
         ),
         // After the field about a component that must be upgraded first, "no node" would seem to contradict it.
         (0, 0) if !report.managers_blocking_target().is_empty() => return None,
-        (0, 0) => "no node must be upgraded first".to_owned(),
+        (0, 0) => NO_NODE_FIRST.to_owned(),
         (nodes, 0) => format!("{} must be upgraded first", of(nodes)),
         (0, proxies) => format!("kube-proxy of {} must be updated first", of(proxies)),
         (nodes, proxies) => format!(

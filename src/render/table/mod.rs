@@ -9,6 +9,7 @@ mod layout;
 mod matrix;
 mod overview;
 mod page;
+mod preflight;
 mod screen;
 
 pub(super) use matrix::TableWidth;

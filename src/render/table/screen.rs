@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use super::matrix::{self, TableWidth};
 use super::page::TerminalWriter;
+use super::preflight;
 use crate::lists::group_by_key_in_first_seen_order;
 use crate::render::node_rows::ShownNodes;
 use crate::render::sections::{self, DetailLevel};
@@ -28,10 +29,10 @@ pub(in crate::render) fn write(
         }
         return page.write_colored_line(0, &sentences::verdict_line(report), paint);
     }
-    if report.preflight_answer() == Some(PreflightAnswer::Go) && !style.details {
-        page.write_colored_line(0, &sentences::verdict_line(report), paint)?;
-        let below = sentences::preflight::notes_for_passed_preflight(report);
-        return below.iter().try_for_each(|line| page.write_line(2, 2, line));
+    match report.preflight_answer().filter(|_| !style.details) {
+        Some(PreflightAnswer::Go) => return preflight::write_go(&mut page, report),
+        Some(PreflightAnswer::Stop) => return preflight::write_stop(&mut page, report),
+        None => {}
     }
     let depth = if style.details {
         DetailLevel::Details
@@ -103,14 +104,18 @@ pub(in crate::render) fn write(
     let mut last = sentences::next_command_hints(report, depth.is_briefest());
     last.push(sentences::what_is_not_checked(report.lacks_drain_check));
     write_joined_by_middle_dots(&mut page, &last)?;
-    let what_to_do = sentences::preflight::advice_for_failed_preflight(report);
-    if !what_to_do.is_empty() {
+    let is_stop = report.preflight_answer() == Some(PreflightAnswer::Stop);
+    if is_stop {
         page.write_blank_line()?;
     }
-    if page.has_first_line_scrolled_off() {
+    if is_stop || page.has_first_line_scrolled_off() {
         page.write_colored_line(0, &headline, paint)?;
     }
-    what_to_do.iter().try_for_each(|line| page.write_line(0, 2, line))
+    if is_stop {
+        preflight::write_causes(&mut page, report)?;
+        page.write_line(0, 0, sentences::preflight::DO_NOT_START)?;
+    }
+    Ok(())
 }
 
 fn write_joined_by_middle_dots(page: &mut TerminalWriter<'_>, parts: &[String]) -> io::Result<()> {

@@ -25,8 +25,9 @@ pub(crate) struct Preflight {
     pub(crate) refusal: Option<Refusal>,
     /// The refusal that waivers accept, so that `kubeadm upgrade apply` needs `--force`.
     pub(crate) forced: Option<Refusal>,
-    /// The last day of the waivers that STOP prints: a week from today. `None` if it prints none.
-    pub(crate) waiver_date: Option<jiff::civil::Date>,
+    /// The last day of the waivers that STOP prints: a week from today. It is set only if STOP prints one, so that other
+    /// judgements do not change with the day.
+    pub(crate) waiver_date: jiff::civil::Date,
 }
 
 /// The answer of `--preflight`: whether the upgrade may start.
@@ -54,13 +55,14 @@ impl Judgement {
             stopping_risks: self.find_risks_that_stop_next_upgrade(),
             refusal,
             forced,
-            waiver_date: None,
+            ..Preflight::default()
         };
         for own in self.preflight.stopping_risks.iter().filter(|_| is_asked) {
             self.risks[own.place].fails_gate = true;
         }
-        let prints_waiver = (self.stops().iter()).any(|it| it.way_on == Some(WayOn::PrintedWaiver));
-        self.preflight.waiver_date = prints_waiver.then(|| today.saturating_add(jiff::Span::new().weeks(1)));
+        if (self.stops().iter()).any(|it| it.way_on == Some(WayOn::PrintedWaiver)) {
+            self.preflight.waiver_date = today.saturating_add(jiff::Span::new().weeks(1));
+        }
         self
     }
 

@@ -11,6 +11,13 @@ impl Judgement {
         Some((&steps[..first], &steps[first]))
     }
 
+    /// The nodes that the plan upgrades before its first control plane upgrade.
+    pub(crate) fn nodes_that_plan_begins_with(&self) -> foldhash::HashSet<&String> {
+        let earlier = self.steps_before_first_upgrade().map_or(&[][..], |it| it.0);
+        let of_nodes = earlier.iter().filter(|it| it.kind == StepKind::Kubelets);
+        of_nodes.flat_map(|it| &it.nodes).collect()
+    }
+
     /// The first step before the control plane upgrade for which `--preflight` stops.
     pub(in crate::report) fn step_that_stops_preflight(&self) -> Option<&Step> {
         let (earlier, upgrade) = self

@@ -1,11 +1,14 @@
 //! The causes of STOP, each with its nodes and its way on.
 
+use std::collections::BTreeSet;
+
 use super::Refusal;
 use crate::advice::EtcdPatchBy;
-use crate::hints::Choice;
-use crate::inventory::gap::{Capability, Gap};
+use crate::inventory::component::Component;
+use crate::inventory::gap::{Capability, Gap, GapReason, UnreadKind};
 use crate::inventory::version::Minor;
-use crate::plan::steps::{Reason, Step, StepKind};
+use crate::lists::group_by_key_in_first_seen_order;
+use crate::plan::steps::{Step, StepKind};
 use crate::report::{FindingRow, GateFailureCause, Judgement};
 use crate::risks::{CgroupEvidence, Evidence, PreflightStop, Risk, Unchecked};
 
@@ -17,38 +20,38 @@ pub(crate) struct Stop<'a> {
     pub(crate) way_on: Option<WayOn>,
 }
 
-#[derive(Clone, Copy)]
+/// No list in a cause is empty, except the findings of [`Self::EarlierSteps`].
 pub(crate) enum StopCause<'a> {
-    /// A risk that shows an unhealthy control plane.
-    Unhealthy(&'a Risk),
-    /// A risk for which the upgrade is known to fail or do harm.
-    Risk(&'a Risk),
+    /// Risks with the same key and the same way on.
+    Risks(Vec<&'a Risk>),
     Refused(&'a Refusal),
+    /// The steps that must be done before the upgrade, and the findings that fail the check until then.
+    EarlierSteps {
+        steps: Vec<&'a Step>,
+        findings: Vec<&'a FindingRow>,
+    },
     /// The control plane must reach this minor before the target.
     SkippedMinor(Minor),
-    Finding(&'a FindingRow),
-    /// A step that the plan has before the upgrade, although no blocker says so.
-    EarlierStep {
-        step: &'a Step,
-        /// Whether the policy lets its nodes stay as they are.
-        may_stay: bool,
-    },
-    MissingData(&'a Gap),
+    /// The findings of one rule that no step before the upgrade resolves.
+    Findings(Vec<&'a FindingRow>),
+    MissingData(Vec<&'a Gap>),
     RefusedTarget(&'a Gap),
-    /// A risk that stops the check only with `--fail-on-risk`.
-    OtherRisk(&'a Risk),
     UncheckedDrains(&'a Unchecked),
 }
 
-/// How to go on without the fix of a cause.
+/// The narrowest way to go on without the fix of a cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum WayOn {
     /// A waiver, which STOP prints, because a fix may leave no trace in the cluster.
     PrintedWaiver,
     /// A waiver that the operator has to write.
     Waiver,
+    /// `--exclude` for each of these workers.
+    Exclude(Vec<String>),
     /// `--finish-nodes=false`.
     FewestNodeUpgrades,
+    /// `--assume` for this component, whose image shows no version.
+    Assume(Component),
     AllowIncomplete,
 }
 
@@ -70,63 +73,166 @@ impl WayOn {
             _ => leaves_no_trace.then_some(Self::PrintedWaiver),
         }
     }
+
+    fn of_missing_data(gaps: &[&Gap]) -> Self {
+        match gaps {
+            [gap]
+                if let GapReason::PodsUnread {
+                    component,
+                    kind: UnreadKind::Image,
+                    ..
+                } = gap.reason =>
+            {
+                Self::Assume(component)
+            }
+            _ => Self::AllowIncomplete,
+        }
+    }
+}
+
+impl<'a> Stop<'a> {
+    const fn without_nodes(cause: StopCause<'a>, way_on: Option<WayOn>) -> Self {
+        Self {
+            cause,
+            nodes: Vec::new(),
+            way_on,
+        }
+    }
+
+    /// The key of its findings or risks, as in `gateCauses`. `None` for earlier steps, which may resolve several.
+    pub(crate) fn key(&self) -> Option<&'a str> {
+        let cause = match &self.cause {
+            StopCause::Risks(risks) => GateFailureCause::Risk(risks[0]),
+            StopCause::Refused(own) => GateFailureCause::Refused(own),
+            StopCause::Findings(findings) => return Some(findings[0].rule.key()),
+            StopCause::SkippedMinor(_) => return Some(crate::policy::rules::path::UPGRADE_PATH.key()),
+            StopCause::MissingData(gaps) => GateFailureCause::Gap(gaps[0]),
+            StopCause::RefusedTarget(gap) => GateFailureCause::Gap(gap),
+            StopCause::UncheckedDrains(own) => GateFailureCause::Drains(own),
+            StopCause::EarlierSteps { .. } => return None,
+        };
+        Some(cause.finding_or_risk_key())
+    }
+
+    /// Whether its nodes need a newer version of something, and not a repair.
+    pub(crate) fn asks_for_upgrade(&self) -> bool {
+        match &self.cause {
+            StopCause::Risks(risks) => {
+                risks[0].preflight_stop == PreflightStop::OwnUpgrade
+                    && !matches!(risks[0].evidence, Evidence::NotReady(_))
+            }
+            _ => true,
+        }
+    }
 }
 
 impl Judgement {
-    /// The causes for which `--preflight` answers STOP. Empty if it answers GO, and without that flag.
+    /// The causes for which `--preflight` answers STOP, in the order in which to deal with them. Empty if it answers GO, and
+    /// without that flag.
     pub(crate) fn stops(&self) -> Vec<Stop<'_>> {
-        let causes = self.gate_failure_causes().take_while(|_| self.preflight.is_asked);
-        causes.filter_map(|cause| self.stop_for(cause)).collect()
-    }
-
-    fn stop_for<'a>(&'a self, cause: GateFailureCause<'a>) -> Option<Stop<'a>> {
-        let (cause, nodes, way_on): (_, &[String], _) = match cause {
-            GateFailureCause::Risk(whole) => match self.stopping_part_of(whole) {
-                None => (
-                    StopCause::OtherRisk(whole),
-                    &whole.open_nodes,
-                    Some(WayOn::Waiver),
-                ),
-                Some(own) if own.preflight_stop == PreflightStop::Always => (
-                    StopCause::Unhealthy(own),
-                    own.nodes(),
-                    WayOn::of_stopping_risk(own),
-                ),
-                Some(own) => (StopCause::Risk(own), own.nodes(), WayOn::of_stopping_risk(own)),
-            },
-            GateFailureCause::Refused(own) => {
-                (StopCause::Refused(own), &own.nodes, Some(WayOn::PrintedWaiver))
-            }
-            GateFailureCause::Finding(own) => match self.path_if_finding_fails_on_skipped_minors(own) {
-                Some(path) => (StopCause::SkippedMinor(*path.minors.first()?), &[], None),
-                None => (StopCause::Finding(own), &own.nodes, None),
-            },
-            GateFailureCause::StepFirst(step) => return Some(self.stop_for_earlier_step(step)),
-            GateFailureCause::Gap(gap) if gap.capability() == Capability::Target => {
-                (StopCause::RefusedTarget(gap), &[], None)
-            }
-            GateFailureCause::Gap(gap) => (StopCause::MissingData(gap), &[], Some(WayOn::AllowIncomplete)),
-            GateFailureCause::Drains(own) => {
-                (StopCause::UncheckedDrains(own), &[], Some(WayOn::AllowIncomplete))
-            }
-            GateFailureCause::Left(_) | GateFailureCause::UnknownPatch(_) | GateFailureCause::AllLeaving => {
-                return None;
-            }
-        };
-        let nodes = nodes.iter().collect();
-        Some(Stop { cause, nodes, way_on })
-    }
-
-    fn stop_for_earlier_step<'a>(&'a self, step: &'a Step) -> Stop<'a> {
-        let is_optional = |node: &&String| self.plan_facts.may_stay.binary_search(node).is_ok();
-        let nodes = self.nodes_without_excuse(step);
-        let may_stay = matches!(step.reason, Reason::FinishNodes { .. })
-            || step.kind == StepKind::Kubelets && !nodes.is_empty() && nodes.iter().all(is_optional);
-        let has_way_on = may_stay && !self.choices.has(Choice::FinishNodes(false));
-        Stop {
-            cause: StopCause::EarlierStep { step, may_stay },
-            nodes,
-            way_on: has_way_on.then_some(WayOn::FewestNodeUpgrades),
+        if !self.preflight.is_asked {
+            return Vec::new();
         }
+        let (mut stopping, mut others, mut findings) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut gaps, mut last) = (Vec::new(), Vec::new());
+        let (mut refused, mut skipped, mut drains) = (None, None, None);
+        for cause in self.gate_failure_causes() {
+            match cause {
+                GateFailureCause::Risk(whole) => match self.stopping_part_of(whole) {
+                    Some(own) => stopping.push((own, WayOn::of_stopping_risk(own))),
+                    None => others.push((whole, Some(WayOn::Waiver))),
+                },
+                GateFailureCause::Refused(own) => {
+                    refused = Some(Stop {
+                        cause: StopCause::Refused(own),
+                        nodes: own.nodes.iter().collect(),
+                        way_on: Some(WayOn::PrintedWaiver),
+                    });
+                }
+                GateFailureCause::Finding(own) => match self.path_if_finding_fails_on_skipped_minors(own) {
+                    Some(path) => skipped = path.minors.first().copied(),
+                    None => findings.push(own),
+                },
+                GateFailureCause::Gap(gap) if gap.capability() == Capability::Target => {
+                    last.push(Stop::without_nodes(StopCause::RefusedTarget(gap), None));
+                }
+                GateFailureCause::Gap(gap) => gaps.push(gap),
+                GateFailureCause::Drains(own) => drains = drains.or(Some(own)),
+                // `stop_for_earlier_steps` finds all such steps, and the others are causes only with `--verify`.
+                GateFailureCause::StepFirst(_)
+                | GateFailureCause::Left(_)
+                | GateFailureCause::UnknownPatch(_)
+                | GateFailureCause::AllLeaving => {}
+            }
+        }
+        stopping.sort_by_key(|(risk, _)| risk.preflight_stop != PreflightStop::Always);
+        let earlier = self.stop_for_earlier_steps(&mut findings);
+        // What a later step resolves is for the check of a later minor.
+        findings.retain(|it| skipped.is_none() || it.steps.is_empty());
+        let missing = (!gaps.is_empty()).then(|| {
+            let way_on = WayOn::of_missing_data(&gaps);
+            Stop::without_nodes(StopCause::MissingData(gaps), Some(way_on))
+        });
+        let drains = drains
+            .map(|it| Stop::without_nodes(StopCause::UncheckedDrains(it), Some(WayOn::AllowIncomplete)));
+        (stops_for_risks(stopping).chain(refused).chain(earlier))
+            .chain(skipped.map(|it| Stop::without_nodes(StopCause::SkippedMinor(it), None)))
+            .chain(self.stops_for_findings(findings))
+            .chain(last.into_iter().chain(missing))
+            .chain(stops_for_risks(others).chain(drains))
+            .collect()
     }
+
+    /// The one cause for all steps that must come first. It takes the `failing` findings that they resolve.
+    fn stop_for_earlier_steps<'a>(&'a self, failing: &mut Vec<&'a FindingRow>) -> Option<Stop<'a>> {
+        let steps = self.earlier_steps_that_stop();
+        let is_resolved = |it: &mut &FindingRow| steps.iter().any(|step| it.steps.contains(&step.number));
+        let findings: Vec<&FindingRow> = failing.extract_if(.., is_resolved).collect();
+        let (blocking, mut seen) = (self.nodes_without_waiver(&findings), BTreeSet::new());
+        let mut nodes = Vec::new();
+        for step in steps.iter().filter(|it| it.kind == StepKind::Kubelets) {
+            let open = BTreeSet::from_iter(self.nodes_without_excuse(step));
+            let stops = |node: &&String| open.is_empty() || open.contains(node) || blocking.contains(node);
+            nodes.extend(step.nodes.iter().filter(stops).filter(|it| seen.insert(*it)));
+        }
+        (!steps.is_empty()).then(|| Stop {
+            cause: StopCause::EarlierSteps { steps, findings },
+            nodes,
+            way_on: self.way_past_nodes.clone(),
+        })
+    }
+
+    fn stops_for_findings<'a>(&'a self, findings: Vec<&'a FindingRow>) -> impl Iterator<Item = Stop<'a>> {
+        let by_rule = group_by_key_in_first_seen_order(findings.into_iter().map(|it| (it.rule.key(), it)));
+        by_rule.into_iter().map(|(_, own)| Stop {
+            nodes: Vec::from_iter(self.nodes_without_waiver(&own)),
+            // Such a finding lasts until the upgrade has been made.
+            way_on: own.iter().all(|it| !it.steps.is_empty()).then_some(WayOn::Waiver),
+            cause: StopCause::Findings(own),
+        })
+    }
+
+    pub(crate) fn nodes_without_waiver<'a>(&self, findings: &[&'a FindingRow]) -> BTreeSet<&'a String> {
+        let open = |own: &&'a FindingRow| {
+            let own = *own;
+            own.nodes
+                .iter()
+                .filter(move |node| !self.is_accepted_on(own, node))
+        };
+        findings.iter().flat_map(open).collect()
+    }
+}
+
+fn stops_for_risks(risks: Vec<(&Risk, Option<WayOn>)>) -> impl Iterator<Item = Stop<'_>> {
+    let keyed = risks.into_iter().map(|it| ((it.0.key(), it.1.is_some()), it));
+    group_by_key_in_first_seen_order(keyed)
+        .into_iter()
+        .map(|(_, own)| {
+            let nodes: BTreeSet<&String> = own.iter().flat_map(|it| &it.0.open_nodes).collect();
+            Stop {
+                nodes: Vec::from_iter(nodes),
+                way_on: own[0].1.clone(),
+                cause: StopCause::Risks(own.iter().map(|it| it.0).collect()),
+            }
+        })
 }

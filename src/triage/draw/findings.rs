@@ -125,8 +125,11 @@ pub(super) fn write_step_commands_and_notes(
         parts[..=notes].rotate_right(1);
     }
     let see = (notes > Some(0)).then_some("see note");
-    let is_offered =
-        is_copied_by_y_key && view.state.copies == 0 && step_tasks.reason_not_to_run_now().is_none();
+    let is_offered = is_copied_by_y_key
+        && view.state.copies == 0
+        && step_tasks
+            .reason_not_to_run_now(!view.state.what_ifs.is_empty())
+            .is_none();
     let (all, mut number) = (step_tasks.command_blocks_with_their_task().len(), 0);
     for (task, part) in parts {
         let block = match part {

@@ -7,7 +7,8 @@ use serde_json::{Value, json};
 
 use crate::serve::installed::{APISERVER, account, agent, gate, installed, shipped, shipped_field, status};
 use crate::support::gate::wait_until;
-use crate::support::objects::pod;
+use crate::support::objects::{node, pod};
+use crate::support::outcome::Program;
 
 const ASK: &str = "/v1/gate?target=1.38";
 const HOOKS: &str = "/hooks.runtime.cluster.x-k8s.io/v1alpha1";
@@ -301,4 +302,44 @@ fn the_shipped_hook_passes_a_version_that_runs_and_says_why_it_waits() {
     scenario.api().patch("/api/v1/nodes/cp-1/status", &dead);
     expect(&settings, "v1.38.1", None);
     expect(&strict, "v1.38.1", Some("control-plane/not-ready"));
+}
+
+#[test]
+fn the_preflight_check_of_the_gate_is_that_of_the_plugin_and_reads_the_cluster_anew() {
+    let mut scenario = installed(&json!(["1.38"]));
+    scenario.api().upgrade("old-1", "v1.37.0");
+    let user = account("kubectl-skew-gate");
+    let gate = gate(&user, &["--max-age=1h"]);
+    let same_answer = |answer: &str, status: u16| {
+        let reads = || gate.probe("/metrics").text().to_owned();
+        let before = reads();
+        let served = gate.get(&format!("{ASK}&preflight=true&maxAge=1h"));
+        let read_count = |text: &str| {
+            text.lines()
+                .find(|it| it.contains("cluster_reads_total{result=\"success\"}"))
+                .map(str::to_owned)
+        };
+        assert_ne!(read_count(&before), read_count(&reads()));
+        let printed = Program::skew(&user)
+            .args(["-t", "1.38", "--preflight", "-o", "json"])
+            .run();
+        let printed: Value = serde_json::from_str(&printed.stdout).unwrap();
+        assert_eq!(
+            (served.status, printed["preflight"]["answer"].as_str()),
+            (status, Some(answer))
+        );
+        assert_eq!(served.json()["gateCauses"], printed["gateCauses"]);
+        assert_eq!(served.json()["preflight"]["answer"], answer);
+    };
+    same_answer("GO", 200);
+    scenario.add([node("cp-dead", "v1.37.0").control_plane().switched_off()]);
+    same_answer("STOP", 422);
+    for refused in ["target=1.38&preflight=true&fail-on=never", "preflight=true"] {
+        let served = gate.get(&format!("/v1/gate?{refused}"));
+        assert!(
+            served.status == 400 && served.text().contains("--preflight"),
+            "{}",
+            served.text()
+        );
+    }
 }

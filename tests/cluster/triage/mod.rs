@@ -1,6 +1,7 @@
-//! The full-screen view of the real binary in a real terminal.
+//! The real binary in a real terminal: the full-screen view, and the width of STOP.
 
 mod clipboard;
+mod stop;
 mod story;
 mod terminal;
 mod turns;

@@ -47,10 +47,25 @@ fn csv_rows(ran: &Ran) -> Vec<HashMap<String, String>> {
 #[test]
 fn a_risk_is_named_and_a_cluster_without_one_has_no_such_line() {
     let healthy = [("a", cluster("v1.35.2", "v1.35.2", "v1.35.2"))];
+    let waiver = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&waiver, "- {key: node-image/last-minor, until: 2999-01-01}").unwrap();
     for format in ["table", "markdown", "html"] {
-        let text = ask(&healthy, &format!("-o {format}")).stdout.replace('\\', "");
-        assert_eq!(text.matches(&format!("risk: {TALOS}")).count(), 1, "{text}");
-        assert_eq!(text.matches("risk: ").count(), 1, "{text}");
+        // With the waiver, the risk gives no "but", and so has a line of its own.
+        let text = ask(
+            &healthy,
+            &format!("-o {format} --accept {}", waiver.path().display()),
+        )
+        .stdout;
+        let text = text.replace('\\', "");
+        assert_eq!(
+            text.matches(&format!("risk (accepted): {TALOS}")).count(),
+            1,
+            "{text}"
+        );
+        assert_eq!(text.matches("risk (accepted): ").count(), 1, "{text}");
+        Page(ask(&healthy, &format!("-o {format}")).stdout)
+            .has(&format!("but {TALOS}"))
+            .lacks("risk: ");
     }
     let rows = csv_rows(&ask(&healthy, "-o csv"));
     assert!(

@@ -102,15 +102,11 @@ fn a_reached_target_is_go_and_says_so_but_a_passed_one_stops() {
     }
     let ran = ask(&cluster(0, RUNS), "-t 1.34 --preflight");
     begins(&ran, 2, "STOP for 1.34");
-    assert!(
-        ran.stdout.ends_with("Correct the version in --target.\n"),
-        "{}",
-        ran.stdout
-    );
+    Page(ran.stdout).has("Correct the version in --target.");
 }
 
 #[test]
-fn stop_names_its_cause_and_ends_with_what_to_do() {
+fn stop_names_its_cause_and_what_to_do() {
     let mut unread = cluster(0, RUNS);
     unread.push(node("odd", "unreadable"));
     let mut crashing = control_plane_node("cp-1", RUNS);
@@ -133,7 +129,7 @@ fn stop_names_its_cause_and_ends_with_what_to_do() {
             cluster(0, "v1.32.1"),
             "1.36",
             "upgrade pool gpu",
-            "Add -o runbook",
+            "Do step 1 of the runbook",
         ),
         (cluster(0, RUNS), "1.37", "1.36 must come first", "--target 1.36"),
         (
@@ -145,8 +141,7 @@ fn stop_names_its_cause_and_ends_with_what_to_do() {
     ] {
         let ran = ask(&objects, &format!("-t {target} --preflight"));
         begins(&ran, 2, &format!("STOP for {target}: {cause}"));
-        let (report, advice) = ran.stdout.split_once("Do not start the upgrade.").unwrap();
-        assert!(report.contains("cp-1") && advice.contains(last), "{}", ran.stdout);
+        Page(ran.stdout).has_in_order(&[last, "Do not start the upgrade."]);
         assert!(
             ask(&objects, &format!("-t {target} --preflight -q"))
                 .stderr
@@ -157,25 +152,17 @@ fn stop_names_its_cause_and_ends_with_what_to_do() {
 
 #[test]
 fn stop_gives_its_advice_in_the_order_of_the_plan() {
-    let advice = |objects: &[Object], target: &str| {
-        let ran = ask(objects, &format!("-t {target} --preflight"));
-        Page(
-            ran.stdout
-                .split_once("Do not start the upgrade.")
-                .unwrap()
-                .1
-                .to_owned(),
-        )
-    };
+    let advice =
+        |objects: &[Object], target: &str| Page(ask(objects, &format!("-t {target} --preflight")).stdout);
     advice(&cluster(0, "v1.32.1"), "1.37")
-        .has_in_order(&["First do the steps", "Then upgrade the control plane to 1.36"]);
-    advice(&cluster(0, RUNS), "1.37").lacks("First do the steps");
+        .has_in_order(&["Do step 1", "Upgrade the control plane to 1.36 next"]);
+    advice(&cluster(0, RUNS), "1.37").lacks("Do step");
     let mut ahead = cluster(0, RUNS);
     ahead.retain(|it| it.name() != "kube-scheduler-cp-1");
     ahead.push(control_plane_pod("kube-scheduler", "cp-1", "v1.36.1"));
     advice(&ahead, "1.36")
-        .has("Only the upgrade itself fixes a finding")
-        .lacks("First do the steps");
+        .has("Only the upgrade or a later step fixes this")
+        .lacks("Do step");
     let waivers = waiver("version-skew/kube-scheduler-newer");
     begins(
         &ask(&ahead, &format!("{ASK} --accept {}", waivers.path().display())),
@@ -208,7 +195,7 @@ fn a_step_that_the_upgrade_needs_stops_it_although_the_verdict_is_ready() {
     for flags in [strict.clone(), format!("{strict} --finish-nodes=false")] {
         let ran = ask_kubeadm("v1.34.1", &format!("{ASK} {flags}"));
         begins(&ran, 2, "STOP for 1.36: upgrade pools control-plane");
-        Page(ran.stdout).has("First do the steps");
+        Page(ran.stdout).has("Do step 1");
         begins(
             &ask_kubeadm("v1.35.6", &format!("{ASK} {flags}")),
             0,
@@ -279,7 +266,7 @@ fn a_risk_of_a_later_step_is_counted_and_fails_only_on_request() {
     Page(ran.stdout).has("1 risk in later steps");
     let ran = ask(&objects, &format!("{words} --fail-on-risk"));
     begins(&ran, 2, "STOP for 1.36");
-    Page(ran.stdout).has("Remove the risks");
+    Page(ran.stdout).has("accept node/not-ready with a waiver");
 }
 
 #[test]
@@ -294,7 +281,8 @@ fn the_advice_after_stop_is_in_json_and_junit_too() {
         "Do not start the upgrade."
     );
     assert_eq!(json(2, "-t 1.36").get("preflight"), None);
-    Page(ask(&cluster(2, RUNS), &format!("{ASK} -ojunit")).stdout).has("Repair the control plane first");
+    Page(ask(&cluster(2, RUNS), &format!("{ASK} -ojunit")).stdout)
+        .has("Repair these nodes before the upgrade");
 }
 
 #[test]

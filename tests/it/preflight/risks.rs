@@ -11,8 +11,8 @@ use crate::runbook::clusters::Page;
 use crate::support::objects::{self, Object, cluster_operator, control_plane_node, kube_proxy};
 
 const RUNS: &str = "v1.34.2";
-const SERVER: (&str, &str) = ("node-role.kubernetes.io/control-plane", "true");
-const ETCD: (&str, &str) = ("node-role.kubernetes.io/etcd", "true");
+pub(super) const SERVER: (&str, &str) = ("node-role.kubernetes.io/control-plane", "true");
+pub(super) const ETCD: (&str, &str) = ("node-role.kubernetes.io/etcd", "true");
 const WAIVER: &str = "- {key: ";
 
 pub(super) fn of(server: &str, objects: impl IntoIterator<Item = Object>) -> Dump {
@@ -53,7 +53,7 @@ pub(super) fn kubeadm_at(version: &str, etcd: &str, change: impl Fn(Object) -> O
     ["cp-1", "cp-2", "cp-3"].into_iter().flat_map(host).collect()
 }
 
-fn on_system(version: &str, nodes: [(&str, &[(&str, &str)]); 2]) -> Dump {
+pub(super) fn on_system(version: &str, nodes: [(&str, &[(&str, &str)]); 2]) -> Dump {
     let named = ["a", "b"].into_iter().zip(nodes);
     Dump::of(
         version,
@@ -74,7 +74,7 @@ fn rke2_with_ingress(chart: &str, change: impl Fn(Object) -> Object) -> Dump {
 }
 
 /// A cluster for each risk, with the flags of its check and the answer.
-fn cases() -> Vec<(&'static str, Dump, &'static str, &'static str)> {
+pub(super) fn cases() -> Vec<(&'static str, Dump, &'static str, &'static str)> {
     let next = "-t next";
     let all = "-t next --finish-nodes";
     let degraded = cluster_operator("ingress", "1.34.2", false).with(

@@ -34,14 +34,14 @@ fn each_stock_cluster_may_go_to_its_next_minor_version_unless_its_talos_ends() {
 }
 
 #[test]
-fn a_step_of_lockstep_stops_it_and_the_answer_names_the_nodes_their_loss_and_the_way_out() {
+fn a_step_of_lockstep_stops_it_and_the_answer_names_the_nodes_and_the_way_on() {
     for platform in ["kubeadm", "talos", "kubespray"] {
         let world = behind(platform, [1, 0]);
         Page(world.ask(ASK)).has_in_order(&[
             "STOP for 1.35: upgrade node w-1 first",
-            "It would leave node w-1",
-            "First do the steps",
-            FEWEST,
+            "step 1 upgrades w-1 to 1.34",
+            "Do step 1",
+            "--exclude node/w-1",
         ]);
         assert!(!world.passes(ASK) && world.passes(&format!("{ASK} {FEWEST}")));
         assert!(behind(platform, [0, 0]).passes(ASK) && world.passes("-t 1.35"));

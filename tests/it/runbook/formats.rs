@@ -169,7 +169,7 @@ fn the_full_screen_says_the_same() {
 }
 
 #[test]
-fn a_document_has_the_time_of_a_dump_and_a_fleet_has_none() {
+fn a_document_has_the_time_of_a_dump_and_a_list_of_clusters_has_its_date() {
     let mut dump = of("eks").dump();
     let mut items = dump["items"].as_array_mut().unwrap().iter_mut();
     let node = items.find(|it| it["kind"] == "Node").unwrap();
@@ -184,8 +184,8 @@ fn a_document_has_the_time_of_a_dump_and_a_fleet_has_none() {
     shown("-t next").has(" ago").lacks(" UTC");
     for format in ["html", "markdown"] {
         shown(&format!("--each -t next -o {format}"))
-            .has_in_order(&[SCOPE, "prod.json"])
-            .lacks("2026");
+            .has_in_order(&[SCOPE, "prod.json", "2026-11-03"])
+            .lacks(" ago");
     }
 }
 

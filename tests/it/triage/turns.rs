@@ -106,6 +106,16 @@ fn a_what_if_does_not_unblock_the_control_plane() {
 }
 
 #[test]
+fn the_real_step_that_makes_a_what_if_true_does_not_point_to_the_plan_of_the_what_if() {
+    let mut app = at(
+        &[],
+        kubeadm(&[node("w-1", NEW)]),
+        &["node/cp-1=1.35", "node/w-1=1.35"],
+    );
+    y_stops("step 1 without what-ifs comes first", &mut app);
+}
+
+#[test]
 fn the_first_reason_that_holds_is_the_only_stop() {
     for (assume, reason) in [(&["node/w-2=1.34"][..], WHAT_IF), (&[], LATER)] {
         for place in [&[][..], &["i"], &["3", "End"], &["3", "End", "i"]] {

@@ -269,7 +269,7 @@ fn example(variant: &str) -> (Dump, &'static str, &'static str, &'static str) {
             kubeadm_with_kubelets("v1.34.1"),
             "-t 1.36 --preflight --policy-file POLICY",
             "version-skew/kube-proxy-kubelet",
-            "needed before 1.36",
+            "pools control-plane (3 nodes)",
         ),
         "Refused" => (
             kubeadm_with_kubelets("v1.31.1"),

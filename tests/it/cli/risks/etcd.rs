@@ -168,7 +168,7 @@ fn an_upgrade_to_the_running_minor_is_advised_only_if_all_hosts_run_it_and_it_ca
     const OLD: &str = "3.5.21-0";
     let ways = [
         "for the running patch",
-        "This step then installs",
+        "this step then installs",
         "as etcd describes it",
     ];
     for (hosts, target, way) in [

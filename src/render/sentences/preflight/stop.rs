@@ -1,0 +1,373 @@
+//! The lines below STOP. Each cause gets its key and its nodes, its fix, and its way on.
+
+use super::{
+    advice_to_waive_unhealthy_control_plane, flags_to_plan_refused_kubelets, nodes_and_components,
+    refusal_text,
+};
+use crate::hints::Choice;
+use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
+use crate::lists::group_by_key_in_first_seen_order;
+use crate::plan::steps::{Reason, Step};
+use crate::render::sentences::plan::where_lagging_nodes_are_left;
+use crate::render::sentences::{
+    self, PoolsOfNodes, brief_missing_data_reason, n_more_phrase, names, numbers_as_ranges, risk,
+};
+use crate::report::{FindingRow, Judgement, Mode, NodeRow, Stop, StopCause, WayOn};
+use crate::risks::{Evidence, PreflightStop, Risk, Unchecked};
+use crate::typed_words::shell_word;
+
+pub(in crate::render) const DO_NOT_START: &str = "Do not start the upgrade.";
+
+/// How many risks or gaps of one cause get lines of their own.
+const DESCRIBED: usize = 3;
+/// Up to this number of nodes are listed by name, and more by pool.
+const NAMED_NODES: usize = 5;
+/// A fix of up to this many bytes is printed whole: five lines of a terminal.
+const LONGEST_FIX: usize = 380;
+
+pub(in crate::render) enum StopLine {
+    /// The first line of a cause.
+    Cause(String),
+    Text(String),
+    /// A command to copy.
+    Command(String),
+    /// An entry of a waiver file, which stays valid if it is broken at its blanks and indented.
+    Waiver(String),
+}
+
+/// What to do after STOP, for formats that have no layout of their own for it: each cause as a paragraph, and each command
+/// and waiver apart. Empty after GO, and without `--preflight`.
+pub(in crate::render) fn advice_for_failed_preflight(report: &Judgement) -> Vec<String> {
+    let (mut paragraphs, mut is_open): (Vec<String>, _) = (Vec::new(), false);
+    for line in lines_for_stops(report) {
+        let was_open = std::mem::replace(
+            &mut is_open,
+            matches!(line, StopLine::Cause(_) | StopLine::Text(_)),
+        );
+        match (line, paragraphs.last_mut()) {
+            (StopLine::Text(text), Some(last)) if was_open => last.extend([" ", &text]),
+            (StopLine::Cause(text), _) => paragraphs.push(text + "."),
+            (StopLine::Text(text) | StopLine::Command(text) | StopLine::Waiver(text), _) => {
+                paragraphs.push(text);
+            }
+        }
+    }
+    paragraphs.splice(..0, (!paragraphs.is_empty()).then(|| DO_NOT_START.to_owned()));
+    paragraphs
+}
+
+/// The lines for all causes of STOP. Empty after GO, and without `--preflight`.
+pub(in crate::render) fn lines_for_stops(report: &Judgement) -> Vec<StopLine> {
+    let stops = report.stops();
+    if stops.is_empty() {
+        return Vec::new();
+    }
+    let mut writer = StopWriter {
+        report,
+        pools: PoolsOfNodes::new(&report.nodes),
+        is_told_above: stops.len() == 1 && sentences::headline_and_overflow_lines(report).1.is_empty(),
+        lines: Vec::new(),
+    };
+    for stop in &stops {
+        writer.write_cause_and_fix(stop);
+        writer.write_way_on(stop);
+    }
+    writer.lines
+}
+
+/// The flags that leave these nodes out: "--exclude node/a --exclude node/b".
+pub(in crate::render::sentences) fn exclude_flags(nodes: &[String]) -> String {
+    let flags = (nodes.iter()).map(|it| format!("--exclude {}", shell_word(&format!("node/{it}"))));
+    Vec::from_iter(flags).join(" ")
+}
+
+struct StopWriter<'a> {
+    report: &'a Judgement,
+    pools: PoolsOfNodes<'a>,
+    /// Whether there is one cause, which the first line describes in full.
+    is_told_above: bool,
+    lines: Vec<StopLine>,
+}
+
+impl StopWriter<'_> {
+    fn text(&mut self, text: impl Into<String>) {
+        self.lines.push(StopLine::Text(text.into()));
+    }
+
+    fn command(&mut self, purpose: &str, command: String) {
+        self.text(purpose);
+        self.lines.push(StopLine::Command(command));
+    }
+
+    fn cause(&mut self, stop: &Stop<'_>, what: &str) {
+        let parts = stop
+            .key()
+            .into_iter()
+            .chain(Some(what).filter(|it| !it.is_empty()));
+        self.lines.push(StopLine::Cause(Vec::from_iter(parts).join(": ")));
+    }
+
+    fn node_list(&self, nodes: &[&String]) -> String {
+        if nodes.len() <= NAMED_NODES {
+            names(nodes, NAMED_NODES)
+        } else {
+            self.pools.list_every_pool_of(nodes)
+        }
+    }
+
+    /// Writes a fix, or the first sentence of a long one.
+    fn fix(&mut self, fix: String) {
+        match fix.split_once(". ").filter(|_| fix.len() > LONGEST_FIX) {
+            Some((first, _)) => self.text(format!("{first}. Read the rest of the fix first: -o runbook")),
+            None => self.text(fix),
+        }
+    }
+
+    fn write_cause_and_fix(&mut self, stop: &Stop<'_>) {
+        match &stop.cause {
+            StopCause::Risks(risks) => self.write_risks(stop, risks),
+            StopCause::Refused(own) => {
+                let what = if self.is_told_above {
+                    self.node_list(&stop.nodes)
+                } else {
+                    refusal_text(own)
+                };
+                self.cause(stop, &what);
+                self.text(match flags_to_plan_refused_kubelets(self.report) {
+                    Some(flags) => format!("Upgrade these nodes before the patch. To plan that: {flags} -o runbook"),
+                    None => "Upgrade or remove these Nodes first. kubeadm reads them all, even an excluded or virtual one."
+                        .to_owned(),
+                });
+            }
+            StopCause::EarlierSteps { steps, findings } => self.write_earlier_steps(stop, steps, findings),
+            StopCause::SkippedMinor(first) => {
+                self.cause(stop, &format!("{first} comes first"));
+                self.text(format!(
+                    "Upgrade the control plane to {first} next, and check that with --target {first}."
+                ));
+            }
+            StopCause::Findings(findings) => {
+                self.cause(stop, &self.title_with_nodes(findings));
+                self.fix(sentences::remedy(findings[0].rule, &findings[0].evidence));
+            }
+            StopCause::MissingData(gaps) => {
+                for gap in gaps.iter().take(DESCRIBED) {
+                    self.write_missing_data(stop, gap);
+                }
+                self.count_the_rest(stop, gaps.len(), "item");
+            }
+            StopCause::RefusedTarget(gap) => {
+                self.cause(stop, &brief_missing_data_reason(&gap.reason));
+                self.text(match gap.reason {
+                    GapReason::TargetRefused {
+                        why: TargetRefusal::NoServerVersion,
+                        ..
+                    } => "Supply the server version first.",
+                    _ => "Correct the version in --target.",
+                });
+            }
+            StopCause::UncheckedDrains(own) => self.write_unchecked_drains(stop, own),
+        }
+    }
+
+    fn count_the_rest(&mut self, stop: &Stop<'_>, all: usize, noun: &str) {
+        if all > DESCRIBED {
+            self.cause(
+                stop,
+                &format!("{} in the report", n_more_phrase(all - DESCRIBED, noun)),
+            );
+        }
+    }
+
+    /// Writes the risks with one key. Those with the same fix share it.
+    fn write_risks(&mut self, stop: &Stop<'_>, risks: &[&Risk]) {
+        let with_fixes =
+            (risks.iter().take(DESCRIBED)).map(|it| (risk::remediation_before(it, "the upgrade"), it));
+        for (fix, sharing) in group_by_key_in_first_seen_order(with_fixes) {
+            for own in &sharing {
+                let what = if self.is_told_above && risks.len() == 1 {
+                    self.node_list(&stop.nodes)
+                } else {
+                    risk::title(own)
+                };
+                self.cause(stop, &what);
+            }
+            self.fix(fix);
+            let verify = risk::command_to_verify_risk(sharing[0], &self.report.source.kubectl_flags);
+            self.lines.extend(verify.map(StopLine::Command));
+        }
+        self.count_the_rest(stop, risks.len(), "risk");
+    }
+
+    /// The title of the findings of one rule, with the nodes that no waiver accepts.
+    fn title_with_nodes(&self, findings: &[&FindingRow]) -> String {
+        let (title, nodes) = (
+            sentences::title(&findings[0].evidence),
+            Vec::from_iter(self.report.nodes_without_waiver(findings)),
+        );
+        match findings {
+            _ if nodes.is_empty() => title,
+            [_] => format!("{title} ({})", self.node_list(&nodes)),
+            _ => format!("{title}; in all: {}", self.node_list(&nodes)),
+        }
+    }
+
+    fn write_earlier_steps(&mut self, stop: &Stop<'_>, steps: &[&Step], findings: &[&FindingRow]) {
+        let numbers: Vec<usize> = steps.iter().map(|it| it.number).collect();
+        let (noun, verb) = if steps.len() == 1 {
+            ("step", "upgrades")
+        } else {
+            ("steps", "upgrade")
+        };
+        let which = format!("{noun} {}", numbers_as_ranges(&numbers));
+        let all = nodes_and_components(self.node_list(&stop.nodes), stop, steps, &self.pools);
+        let to = (steps.iter().all(|it| it.to == steps[0].to)).then(|| format!(" to {}", steps[0].to));
+        self.cause(stop, &format!("{which} {verb} {all}{}", to.unwrap_or_default()));
+        for (key, own) in group_by_key_in_first_seen_order(findings.iter().map(|it| (it.rule.key(), *it))) {
+            self.text(format!("{key}: {}.", self.title_with_nodes(&own)));
+        }
+        let wanted: foldhash::HashSet<&String> = stop.nodes.iter().copied().collect();
+        let rows: Vec<&NodeRow> = (self.report.nodes.iter())
+            .filter(|it| wanted.contains(&it.name))
+            .collect();
+        let is_needed =
+            |it: &&&Step| matches!(it.reason, Reason::BeforeHop { .. } | Reason::MendToday { .. });
+        match steps.iter().find(is_needed).filter(|_| stop.way_on.is_none()) {
+            _ if !findings.is_empty() => {}
+            Some(step) => self.text(format!(
+                "Step {}: {}.",
+                step.number,
+                sentences::step_reason_text(&step.reason)
+            )),
+            None => self.write_what_workers_would_lose(&rows),
+        }
+        let down: Vec<&String> = rows
+            .iter()
+            .filter(|it| it.ready == Some(false))
+            .map(|it| &it.name)
+            .collect();
+        self.text(match down[..] {
+            [] => format!("Do {which} of the runbook first (-o runbook)."),
+            [node] => {
+                format!("Repair {node}, which is NotReady, and do {which} of the runbook (-o runbook).")
+            }
+            _ => format!(
+                "Repair {}, which are NotReady, and do {which} of the runbook (-o runbook).",
+                self.node_list(&down)
+            ),
+        });
+        let stalls = |row: &&NodeRow| {
+            row.ready == Some(false)
+                && row
+                    .kube_proxy
+                    .iter()
+                    .any(crate::report::ProxyRow::is_of_daemon_set)
+        };
+        if stop.way_on.is_some() && rows.iter().any(stalls) {
+            self.text("A NotReady node that stays can stall the update of kube-proxy.");
+        }
+    }
+
+    /// Says what the upgrade would cost the workers among these nodes on their platform. A control plane node is upgraded in
+    /// place however old it is.
+    fn write_what_workers_would_lose(&mut self, rows: &[&NodeRow]) {
+        let report = self.report;
+        let is_behind = |row: &&&NodeRow| {
+            !report.servers.contains(&row.name) && row.kubelet.minor < report.control_plane.newest
+        };
+        let workers: Vec<&String> = rows.iter().filter(is_behind).map(|it| &it.name).collect();
+        if let Some(loses) = report.platform_spec().habits.lagging_workers
+            && !workers.is_empty()
+        {
+            let who = match workers.len() {
+                count if count < rows.len() => self.node_list(&workers),
+                1 => "it".to_owned(),
+                _ => "them".to_owned(),
+            };
+            self.text(format!(
+                "The upgrade would leave {who} {}.",
+                where_lagging_nodes_are_left(loses)
+            ));
+        }
+    }
+
+    fn write_missing_data(&mut self, stop: &Stop<'_>, gap: &Gap) {
+        let report = self.report;
+        let reason = sentences::reason_with_report_specific_advice(&gap.reason, report);
+        self.cause(
+            stop,
+            &reason.unwrap_or_else(|| brief_missing_data_reason(&gap.reason)),
+        );
+        let texts = sentences::gap_texts_for_report(gap, report);
+        match sentences::command_to_complete_dump(&gap.reason, report)
+            .filter(|_| report.source.mode == Mode::Files)
+        {
+            Some(command) => self.command("Run this, and add its file with -f:", command),
+            None => self.write_grant_or_verify(texts.grant, texts.verify),
+        }
+    }
+
+    fn write_unchecked_drains(&mut self, stop: &Stop<'_>, own: &Unchecked) {
+        self.cause(stop, &risk::what_was_not_checked_and_why(own));
+        let verify = risk::command_to_check_by_hand(own, &self.report.source.kubectl_flags);
+        self.write_grant_or_verify(risk::commands_to_grant_missing_access(own), Some(verify));
+    }
+
+    fn write_grant_or_verify(&mut self, grant: Option<String>, verify: Option<String>) {
+        match (grant, verify) {
+            (Some(grant), _) => self.command(
+                &sentences::sentence_above_grant_commands(&self.report.source),
+                grant,
+            ),
+            (None, Some(verify)) => self.command("To check it yourself:", verify),
+            (None, None) => {}
+        }
+    }
+
+    fn write_way_on(&mut self, stop: &Stop<'_>) {
+        let (Some(way_on), key) = (&stop.way_on, stop.key().unwrap_or_default()) else {
+            return;
+        };
+        let them = if stop.nodes.len() == 1 { "it" } else { "them" };
+        let stay = format!("The policy lets {them} stay. To go on without {them}:");
+        match (way_on, &stop.cause) {
+            (WayOn::PrintedWaiver, _) => self.write_waiver(stop, key),
+            (WayOn::Waiver, StopCause::Risks(risks)) if risks[0].preflight_stop == PreflightStop::Always => {
+                let retry = risks[0].is_control_plane_down().then_some("If it has only just restarted, retry in a minute. ");
+                self.text(format!("{}{}", retry.unwrap_or_default(), advice_to_waive_unhealthy_control_plane(key)));
+            }
+            (WayOn::Waiver, StopCause::Findings(_)) => self.text(format!(
+                "Only the upgrade or a later step fixes this. To go on, accept {key} with a waiver, and add --accept FILE."
+            )),
+            (WayOn::Waiver, _) => self.text(format!("To go on, accept {key} with a waiver, and add --accept FILE.")),
+            (WayOn::Exclude(nodes), _) => self.command(&stay, exclude_flags(nodes)),
+            (WayOn::FewestNodeUpgrades, _) => {
+                self.text(format!("{stay} {}", self.report.choices.hint(Choice::FinishNodes(false))));
+            }
+            (WayOn::Assume(component), _) => {
+                self.text(format!("To go on with the version that you have seen: --assume {component}=1.NN"));
+            }
+            (WayOn::AllowIncomplete, _) => self.text("To go on without this data: --allow-incomplete"),
+        }
+    }
+
+    fn write_waiver(&mut self, stop: &Stop<'_>, key: &str) {
+        let is_guess = |it: &&Risk| matches!(it.evidence, Evidence::EtcdPatch { is_guess: true, .. });
+        let when = match &stop.cause {
+            StopCause::Refused(_) => "To go on with kubeadm upgrade apply --force",
+            StopCause::Risks(risks) if risks.iter().any(is_guess) => {
+                "That k0s runs etcd is a guess. If its datastore is another"
+            }
+            _ => "If the cluster will not show your fix",
+        };
+        self.text(format!("{when}, save this in a file, and add --accept FILE:"));
+        let quoted = (stop.nodes.iter()).map(|it| serde_json::Value::from(it.as_str()).to_string());
+        let nodes =
+            (!stop.nodes.is_empty()).then(|| format!("nodes: [{}], ", Vec::from_iter(quoted).join(", ")));
+        let until = self.report.preflight.waiver_date;
+        self.lines.push(StopLine::Waiver(format!(
+            "- {{key: {key}, {}until: {until}, reason: FILL IN}}",
+            nodes.unwrap_or_default()
+        )));
+    }
+}
