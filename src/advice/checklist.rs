@@ -8,7 +8,7 @@ use super::conditions::KEEPS_MINOR;
 use super::draft::TaskDraft;
 use super::model::{Part, StepAdvice, Subject, Task};
 use super::script::RunbookWriter;
-use super::{checks, cordoned, etcd, kubeadm, kubespray};
+use super::{backup, checks, cordoned, etcd, kubeadm, kubespray};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::lists::group_by_key_in_first_seen_order;
@@ -299,12 +299,11 @@ fn compatibility_checks(
             has_flags && of_etcd.is_some(),
             (ChecklistTopic::Compatibility, of_etcd.unwrap_or_default()),
         ),
-        (
-            script.needs_backup || has_hop && !is_managed,
-            (ChecklistTopic::Backup, checks::BACKUP),
-        ),
     ];
     all.extend(write_checks_that_apply(cluster, script, &others));
+    if script.needs_backup || has_hop && !is_managed {
+        all.push((ChecklistTopic::Backup, backup::first_backup(cluster, script)));
+    }
     all
 }
 

@@ -39,9 +39,6 @@ pub(super) const LOCAL_DISKS: &str = "# Unless your nodes keep their disks, move
 pub(super) const EMPTY_POOLS: &str =
     "# Check and {upgrade} pools scaled to zero too: this plan cannot see them.";
 
-pub(super) const BACKUP: &str =
-    "# **Back up etcd**{unless:etcd-pods| or your other datastore}, and test the restore.";
-
 pub(super) const RELEASE_NOTES: &str = "# Read the release notes of Kubernetes {release-notes}.";
 
 pub(super) const ADD_ONS: &str = "# Check admission webhooks, the CNI, CoreDNS and other add-ons.";

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use super::cluster::SimulatedCluster;
 use super::{etcd, kops};
-use crate::inventory::KubeProxy;
 use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Minor;
+use crate::inventory::{KubeProxy, Node};
 use crate::plan::steps::Plan;
-use crate::platforms;
+use crate::platforms::{self, Datastore};
 
 /// The condition that the current step changes only the patch.
 pub(super) const PATCH_STEP: &str = "patch";
@@ -39,7 +39,10 @@ impl TemplateConditions {
         let hops = plan.steps.iter().filter(|step| step.raises_apiserver_minor());
         let mut of_control_plane = plan.steps.iter().filter(|step| step.kind.moves_apiservers());
         let mut instances = inventory.instances.iter();
+        let has_etcd = has_etcd(cluster);
         let mut all = BTreeMap::from([
+            ("no-etcd", has_etcd == Some(false)),
+            ("maybe-etcd", has_etcd.is_none()),
             (PATCH_STEP, false),
             (PREFLIGHT, false),
             (LOCKSTEP, false),
@@ -88,6 +91,21 @@ impl TemplateConditions {
     /// one.
     pub(super) fn holds_for_task(&self, name: &str, task_minor: Minor) -> bool {
         parse_minor(name).map_or_else(|| self.is_set(name), |minor| task_minor >= minor)
+    }
+}
+
+/// Whether the cluster keeps its data in etcd; `None` if the input does not show that.
+fn has_etcd(cluster: &SimulatedCluster<'_>) -> Option<bool> {
+    let (inventory, pods) = (cluster.inventory, &cluster.inventory.details.static_pods);
+    let has_pods = pods.shows_all_etcd_members(inventory) && !pods.etcd.is_empty();
+    match cluster.backup().datastore {
+        Datastore::AlwaysEtcd => Some(true),
+        Datastore::ShownByRole if has_pods || inventory.nodes.iter().any(Node::has_etcd_role) => Some(true),
+        // A server without an agent has no Node.
+        Datastore::ShownByRole => (inventory.nodes.iter().any(|it| it.has_apiserver)
+            && !inventory.may_lack_objects_of(Resource::Nodes))
+        .then_some(false),
+        Datastore::NotShown => has_pods.then_some(true),
     }
 }
 

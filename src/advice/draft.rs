@@ -47,7 +47,8 @@ pub(super) struct TaskDraft {
     /// The `kubectl skew wait` that checks that the other control plane nodes run, before the commands touch this task's
     /// node.
     pub(super) others_run: WaitCommands,
-    /// The `kubectl skew wait` that checks, before the task's first change, that the kube-apiservers run its minor.
+    /// The `kubectl skew wait` that checks, before the task's first change, that the kube-apiservers run its minor, or
+    /// that of the node on which `kubeadm upgrade apply` comes first.
     pub(super) apiservers_first: WaitCommands,
     /// The template of a preparing checkbox, such as a switch of the package repository, between the task's previews and
     /// the task.

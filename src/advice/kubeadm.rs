@@ -155,17 +155,11 @@ pub(super) fn upgrade_task_per_server(
             draft
                 .placeholders
                 .push(("hosts", script.node_names_as_markdown(cluster, servers)));
-        }
-        let mut wait = WaitCommands::default();
-        if let Some(wait_for_step) = wait_for_step.take_if(|_| place + 1 == servers.len()) {
-            wait.join(wait_for_step);
         } else {
-            wait.names_excluded_host = own.excluded;
-            wait.add_condition(
-                &format!("control-plane,node/{name}"),
-                cluster.control_plane_release_to_wait_for(step.to),
-            );
+            draft.apiservers_first = wait_for_control_plane_on(servers[0], step, cluster, script);
         }
+        let mut wait = (wait_for_step.take_if(|_| place + 1 == servers.len()))
+            .unwrap_or_else(|| wait_for_control_plane_on(node, step, cluster, script));
         wait.add_settle_time_for_host_restart();
         draft.wait_for(wait);
         draft.hosts = Some(CommandHosts::One(name));
@@ -174,6 +168,22 @@ pub(super) fn upgrade_task_per_server(
         drafts.push(draft);
     }
     drafts
+}
+
+/// The wait until the control plane on this node has the step's version. Its kubelet is still old then.
+fn wait_for_control_plane_on(
+    node: usize,
+    step: &Step,
+    cluster: &SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+) -> WaitCommands {
+    let (own, mut wait) = (cluster.node(node), WaitCommands::default());
+    wait.names_excluded_host = own.excluded;
+    wait.add_condition(
+        &format!("control-plane,node/{}", script.name_as_shell_word(&own.name)),
+        cluster.control_plane_release_to_wait_for(step.to),
+    );
+    wait
 }
 
 /// Adds the notes on the kubelets that `kubeadm upgrade apply` would refuse at this point of the plan, which it also does at

@@ -8,7 +8,8 @@
 //! pool its own deadline, `batch` has the nodes that one command replaces, `selection` names the nodes for a `wait`, and `loops` the
 //! `hosts` of a loop. The result is a `draft`, whose text `access`, `conditions`, `words`, `script` and `shell` write.
 //!
-//! `checklist` has the lists before and after the steps, `checks` their sentences, `cordoned` and `cloud_manager` the
+//! `checklist` has the lists before and after the steps, `checks` their sentences, `backup` the backups,
+//! `cordoned` and `cloud_manager` the
 //! checkboxes for cordoned hosts and for that add-on, `preflight` the check before a control plane upgrade, `closing` the
 //! last check, `quorum` the check of the other control-plane hosts, `apiservers_first` the one that stops a block which is
 //! pasted too early, and `release` the patch that commands name. `stage` puts
@@ -16,6 +17,7 @@
 
 mod access;
 mod apiservers_first;
+mod backup;
 mod batch;
 mod checklist;
 mod checks;

@@ -15,6 +15,9 @@ pub(super) enum HostHealth {
     /// The node is Ready, and its member of etcd is down or missing. So restarting it certainly costs etcd no quorum.
     WithoutEtcd,
     NotReady,
+    /// The node is Ready, and its member of etcd is reported as without a vote while another is down. It may be healthy, and
+    /// needed for the quorum.
+    MayVote,
     WithoutApiserver,
     Unwell,
     Healthy,
@@ -126,8 +129,11 @@ pub(super) fn control_plane_host_health(cluster: &SimulatedCluster<'_>, node: us
         } else {
             HostHealth::MayServe
         }
-    } else if health.why_etcd_is_down_on(own).is_some() {
-        HostHealth::WithoutEtcd
+    } else if let Some(why) = health.why_etcd_is_down_on(own) {
+        match why {
+            DownReason::NoVote(_) if health.are_several_etcd_members_down() => HostHealth::MayVote,
+            _ => HostHealth::WithoutEtcd,
+        }
     } else if lacks_apiserver(cluster, node) {
         HostHealth::WithoutApiserver
     } else if health.static_pods_missing_on(own).is_some()

@@ -6,13 +6,12 @@ use super::access::ClusterAccess;
 use super::closing::RunbookRequest;
 use super::cluster::SimulatedCluster;
 use super::deadline::StepDeadlines;
-use super::draft::TaskDraft;
 use super::model::{Advice, MovedNode, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::preflight::Preflight;
 use super::script::RunbookWriter;
 use super::{
-    checklist, closing, cloud_manager, conditions, control_plane, cordoned, fargate, kube_proxy, nodes,
-    quorum, talos,
+    backup, checklist, closing, cloud_manager, conditions, control_plane, cordoned, fargate, kube_proxy,
+    nodes, quorum, talos,
 };
 use crate::inventory::component::Component;
 use crate::inventory::{BindingKind, Instance, Inventory, selector};
@@ -20,7 +19,7 @@ use crate::lists::sort_distinct;
 use crate::plan::steps::{Direction, GoingBack, Plan, Reason, Step, StepKind};
 use crate::platforms::{
     self, FollowsControlPlane, KeptByUpgrade, NodeRollback, Offered, PlatformSpec, TaskPurpose, TaskScope,
-    Tested, general,
+    Tested,
 };
 use crate::policy::goal::RunningVersion;
 use crate::policy::skew_policy::Policy;
@@ -90,8 +89,9 @@ pub(crate) fn build_runbook_advice(
                 && unsupported.is_none()
                 && !matches!(step.going_back, Some(GoingBack::NotPossible { .. }));
             if place > 0 && !has_way_back && !cluster.is_control_plane_managed() {
-                let backup = TaskDraft::new(&general::NEW_BACKUP, Subject::ControlPlane, step.to);
-                advice.tasks.insert(0, script.write_task_with_precautions(backup));
+                advice
+                    .tasks
+                    .insert(0, backup::new_backup(&cluster, &mut script, step.to));
             }
             let may_follow = |&node: &usize| {
                 cluster.upgrader(node).follows == FollowsControlPlane::Maybe

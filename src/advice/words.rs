@@ -69,7 +69,7 @@ mod tests {
 
     /// The words whose value the code of a task puts into its draft.
     const TASK_WORDS: &str = "awaited before choice component config-maps container control-plane control-plane-object \
-        etcd forced from group host hosts label left-out limit lockstep minors node-patterns nodes oldest others owner planned \
+        etcd forced from group host hosts label left-out limit link lockstep minors node-patterns nodes oldest others owner planned \
         policy-of-kubeadm previous question release-notes repository rest running servers skipped skipping too-new tools typed unemulated unplanned why \
         workers workload";
 

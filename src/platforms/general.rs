@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use super::spec::{EVERY_MINOR, KubeProxyUpdate, PlatformSpec, SELF_MANAGED};
+use super::spec::{Backup, Datastore, EVERY_MINOR, KubeProxyUpdate, PlatformSpec, SELF_MANAGED};
 use super::template::Tested::Shell;
 use super::template::{
     MinorNote, TaskPurpose, TaskScope, TaskTemplate, command_template, instruction_template,
@@ -76,14 +76,28 @@ pub(crate) static PREFLIGHT: TaskTemplate = command_template(
 )
 .marked_as_dry_run_or_diff();
 
-/// The checkbox with which a later step begins that cannot be rolled back. Days can lie between the steps.
-pub(crate) static NEW_BACKUP: TaskTemplate = instruction_template(
-    "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster",
-    "# **Back up etcd**{unless:etcd-pods| or your other datastore} again.",
-)
-.with_purpose(TaskPurpose::Chore);
+/// The backup with etcdctl, which fits kubeadm, and is the best guess for an unknown platform.
+pub(super) const BACKUP: Backup = Backup {
+    how: "",
+    source: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster",
+    datastore: Datastore::NotShown,
+};
 
-pub(crate) const PREFLIGHT_STOPS: &str = "#? **The preflight check says STOP.** Do not start the upgrade. Follow its last lines, or print the runbook again.";
+/// The words that begin both checkboxes for a backup. It is a macro because `concat!` takes no constant.
+macro_rules! back_up {
+    () => {
+        "# **Back up {unless:no-etcd|etcd}{if:no-etcd|the datastore}**{if:maybe-etcd| or your other datastore}"
+    };
+}
+
+/// The first line of the backup in "Before you start".
+pub(crate) const FIRST_BACKUP: &str = concat!(back_up!(), ", and test the restore{link}.");
+
+/// The checkbox with which a later step begins that cannot be rolled back. Days can lie between the steps.
+pub(crate) static NEW_BACKUP: TaskTemplate =
+    instruction_template(BACKUP.source, concat!(back_up!(), " again.")).with_purpose(TaskPurpose::Chore);
+
+pub(crate) const PREFLIGHT_STOPS: &str = "#? **The preflight check says STOP.** Do not start the upgrade. Do what it says, or print the runbook again.";
 
 pub(crate) const TOO_EARLY: &str = "#? **`wait kube-apiserver` fails at once.** Those commands changed nothing: an earlier step for the control plane is not done, or a kube-apiserver is down. Do not remove that line. Print the runbook again.";
 

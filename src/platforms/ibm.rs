@@ -101,7 +101,8 @@ const ROKS_UPDATE: &str = "https://cloud.ibm.com/docs/openshift?topic=openshift-
 pub(crate) static IKS_MASTER: TaskTemplate = instruction_template(
     IKS_UPDATE,
     "# {if:patch}IBM installs patches such as {version} on the master by itself, over several days. Update it manually only if you do not want to wait, or if IBM skips this patch or this cluster.
-# Update the master to {to} with `ibmcloud ks cluster master update`, and wait until its status is Ready.
+# Update the master to {to} with `ibmcloud ks cluster master update --version {to}`, and wait until its status is Ready.
+#! Without `--version`, IBM installs its default version, which can be the next minor version.
 {wait}",
 );
 
@@ -115,7 +116,9 @@ pub(crate) static IKS_POOL: TaskTemplate = instruction_template(
 pub(crate) static ROKS_MASTER: TaskTemplate = instruction_template(
     ROKS_UPDATE,
     "# {if:patch}IBM installs patches such as {version} on the master by itself, over several days. Update it manually only if you do not want to wait, or if IBM skips this patch or this cluster.
-# Update the master to the OpenShift release with Kubernetes {to}, with `ibmcloud oc cluster master update`, and wait until its status is Ready.
+# Look up [the OpenShift release](https://cloud.ibm.com/docs/openshift?topic=openshift-openshift_versions) with Kubernetes {to}. `ibmcloud oc versions` shows its exact name.
+# Update the master with `ibmcloud oc cluster master update --version RELEASE`, and wait until its status is Ready.
+#! Without `--version`, IBM installs its default version, which can be the next minor version.
 {wait}",
 );
 

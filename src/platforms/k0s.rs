@@ -4,8 +4,8 @@ use super::general;
 use super::hazards::{ETCD_3_6, EmbeddedEtcd, Source, SourcedHint};
 use super::limits::{PlatformLimits, kubelet_limit};
 use super::spec::{
-    KubeProxyUpdate, NO_HABITS, Offered, OperatorInput, PlatformMarker, PlatformSpec, ReleaseNotes,
-    SELF_MANAGED, UpgradeBehaviour, WayBack,
+    Backup, Datastore, KubeProxyUpdate, NO_HABITS, Offered, OperatorInput, PlatformMarker, PlatformSpec,
+    ReleaseNotes, SELF_MANAGED, UpgradeBehaviour, WayBack,
 };
 use super::template::Tested::Shell;
 use super::template::{
@@ -63,7 +63,14 @@ pub(crate) static SPEC: PlatformSpec = PlatformSpec {
         source: "https://github.com/k0sproject/k0sctl/blob/main/phase/validate_facts.go",
         date: "2026-12-28",
     }),
+    backup: BACKUP,
     ..SELF_MANAGED
+};
+
+const BACKUP: Backup = Backup {
+    how: "# Run `k0sctl backup`, or `k0s backup --save-path=DIR` on a controller. A restore needs that archive, which also has the certificates. It leaves out an external database, which has its own tools.",
+    source: "https://docs.k0sproject.io/stable/backup/",
+    datastore: Datastore::NotShown,
 };
 
 const CONTAINERD_2: &str = "# **Check containerd's configuration.** k0s 1.36 does not start on a node with `version = 2` or the table `io.containerd.grpc.v1.cri` in a file `/etc/k0s/containerd.d/*.toml`.

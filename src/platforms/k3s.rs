@@ -3,8 +3,8 @@
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source};
 use super::limits::{PlatformLimits, UPSTREAM_ALIKE};
 use super::spec::{
-    LostWhenLagging, NO_HABITS, Offered, PlatformMarker, PlatformSpec, ReleaseNotes, SELF_MANAGED,
-    UpgradeBehaviour, VariantMarker, WayBack,
+    Backup, Datastore, LostWhenLagging, NO_HABITS, Offered, PlatformMarker, PlatformSpec, ReleaseNotes,
+    SELF_MANAGED, UpgradeBehaviour, VariantMarker, WayBack,
 };
 use super::template::Tested::Shell;
 use super::template::{AFTER_BACKUP, MinorNote, TaskScope, TaskTemplate, command_template};
@@ -63,7 +63,17 @@ pub(super) const PLAIN: PlatformSpec = PlatformSpec {
         source: "https://docs.k3s.io/upgrades/roll-back",
         date: "2026-12-01",
     }),
+    backup: BACKUP,
     ..SELF_MANAGED
+};
+
+const BACKUP: Backup = Backup {
+    how: "# {unless:no-etcd}{if:maybe-etcd|With embedded etcd, run}{unless:maybe-etcd|Run} `k3s etcd-snapshot save` on a server.
+# {if:no-etcd}No server has the role `etcd`. With SQLite, copy `/var/lib/rancher/k3s/server/db/`. An external database has its own tools.
+# {if:maybe-etcd}With SQLite, copy `/var/lib/rancher/k3s/server/db/`. An external database has its own tools.
+# Also save `/var/lib/rancher/k3s/server/token`. Without that token, the backup cannot be restored.",
+    source: "https://docs.k3s.io/datastore/backup-restore",
+    datastore: Datastore::ShownByRole,
 };
 
 pub(super) const TRAEFIK: MinorNote = MinorNote::new(

@@ -3,8 +3,8 @@
 use super::hazards::Source;
 use super::karpenter;
 use super::spec::{
-    FinalTasks, KubeProxyUpdate, OperatorInput, PlatformCloudManager, PlatformMarker, PlatformSpec,
-    PoolLabel, ReleaseNotes, SELF_MANAGED, VariantMarker, undocumented_rollback,
+    Backup, Datastore, FinalTasks, KubeProxyUpdate, OperatorInput, PlatformCloudManager, PlatformMarker,
+    PlatformSpec, PoolLabel, ReleaseNotes, SELF_MANAGED, VariantMarker, undocumented_rollback,
 };
 use super::template::Tested::Shell;
 use super::template::{
@@ -128,7 +128,14 @@ const PLAIN: PlatformSpec = PlatformSpec {
         "kOps",
         "https://kops.sigs.k8s.io/operations/updates_and_upgrades/",
     )),
+    backup: BACKUP,
     ..SELF_MANAGED
+};
+
+const BACKUP: Backup = Backup {
+    how: "# kOps does that every 15 minutes by default. Check that `etcd-manager-ctl --backup-store=STORE list-backups` shows a recent backup, for both `main` and `events`.",
+    source: "https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/",
+    datastore: Datastore::AlwaysEtcd,
 };
 
 /// How kOps chooses the cloud-controller-manager. Each release of kOps has one default image for Azure, and from 1.36.2 one

@@ -221,6 +221,7 @@ pub(crate) static FOLLOW: TaskTemplate = command_template(
     Rehearsal,
     UPGRADES,
     "# Only after `apply` has succeeded.
+#? **`wait control-plane` fails at once.** Those commands changed nothing: `apply` has not upgraded its node, or a component there is down. Do not remove that line. Print the runbook again.
 ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade node
 {wait}",

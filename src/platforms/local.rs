@@ -2,7 +2,8 @@
 //! back are their own, which is why they are not in [`ALL`](super::ALL).
 
 use super::spec::{
-    KubeProxyUpdate, NO_HABITS, Offered, OperatorInput, PlatformSpec, SELF_MANAGED, UpgradeBehaviour, WayBack,
+    Backup, KubeProxyUpdate, NO_HABITS, Offered, OperatorInput, PlatformSpec, SELF_MANAGED, UpgradeBehaviour,
+    WayBack,
 };
 use super::template::{TaskScope, TaskTemplate, instruction_template};
 use super::upgrader::{AUTOMATIC, KeptByUpgrade, NodeUpgrader};
@@ -67,6 +68,11 @@ const LOCAL: PlatformSpec = PlatformSpec {
     habits: UpgradeBehaviour {
         sets_one_version: true,
         ..NO_HABITS
+    },
+    // Its maker describes no backup, and the pages for real clusters do not fit it.
+    backup: Backup {
+        source: "",
+        ..super::general::BACKUP
     },
     ..SELF_MANAGED
 };
@@ -165,6 +171,7 @@ static RESET: TaskTemplate = instruction_template(
 /// do not apply.
 const LOCAL_K3S: PlatformSpec = PlatformSpec {
     habits: LOCAL.habits,
+    backup: LOCAL.backup,
     before_minor: &[k3s::TRAEFIK],
     before_any_host: &[],
     installs_any_version: false,

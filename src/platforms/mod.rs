@@ -59,8 +59,8 @@ pub use limits::PlatformLimits;
 pub(crate) use limits::{PlatformSkewLimit as LimitRow, ServerMinors};
 pub(crate) use room::{DrainDestinations, UserPodPlacement};
 pub(crate) use spec::{
-    KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, OperatorInput, PlatformCloudManager, PlatformMarker,
-    PlatformSpec, PoolLabel, UpgradeBehaviour, VariantMarker, WayBack,
+    Backup, Datastore, KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, OperatorInput,
+    PlatformCloudManager, PlatformMarker, PlatformSpec, PoolLabel, UpgradeBehaviour, VariantMarker, WayBack,
 };
 pub use template::Tested;
 pub(crate) use template::{

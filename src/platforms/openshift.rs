@@ -1,7 +1,7 @@
 //! OpenShift and OKD, whose operators upgrade the control plane and the nodes.
 
 use super::limits::{PlatformLimits, kubelet_limit};
-use super::spec::{Offered, PlatformMarker, PlatformSpec, SELF_MANAGED, WayBack};
+use super::spec::{Backup, Datastore, Offered, PlatformMarker, PlatformSpec, SELF_MANAGED, WayBack};
 use super::template::{ChecklistTopic, TaskScope, TaskTemplate, instruction_template};
 use super::upgrader::{
     AUTOMATIC, BY_HAND, FollowsControlPlane, KeptByUpgrade, LINUX, NodeCondition, NodeUpgrader,
@@ -41,7 +41,14 @@ pub(crate) static SPEC: PlatformSpec = PlatformSpec {
         source: "https://github.com/openshift/oc/blob/main/pkg/cli/admin/upgrade/upgrade.go",
         date: "2026-12-26",
     }),
+    backup: BACKUP,
     ..SELF_MANAGED
+};
+
+const BACKUP: Backup = Backup {
+    how: "# Run `/usr/local/bin/cluster-backup.sh DIR` as root on one control plane node. Keep both files that it writes: a restore needs the snapshot and the resources of the static pods.",
+    source: "https://docs.redhat.com/en/documentation/openshift_container_platform/4.20/html/backup_and_restore/control-plane-backup-and-restore",
+    datastore: Datastore::AlwaysEtcd,
 };
 
 const SKEW: &str = "https://github.com/openshift/cluster-kube-apiserver-operator/pull/1199";

@@ -1,7 +1,7 @@
 //! Clusters of k3s or RKE2 that Rancher has provisioned, and Harvester, which is built on it.
 
 use super::general;
-use super::spec::{PlatformSpec, PoolLabel, ReleaseNotes, SELF_MANAGED};
+use super::spec::{Backup, Datastore, PlatformSpec, PoolLabel, ReleaseNotes, SELF_MANAGED};
 use super::template::{TaskTemplate, instruction_template};
 use super::upgrader::{AUTOMATIC, KeptByUpgrade, NodeUpgrader};
 
@@ -16,14 +16,22 @@ pub(super) static SPEC: PlatformSpec = PlatformSpec {
     pools: &[PoolLabel::Pool("rke.cattle.io/rke-machine-pool-name")],
     control_plane: &UPGRADE,
     notes: &[general::ETCD_3_6],
+    backup: BACKUP,
     upgraders: &[&MACHINES],
     ..SELF_MANAGED
+};
+
+const BACKUP: Backup = Backup {
+    how: "# In Rancher, open the cluster under Cluster Management, and choose Snapshots, then Snapshot Now.",
+    source: "https://ranchermanager.docs.rancher.com/how-to-guides/new-user-guides/backup-restore-and-disaster-recovery/back-up-rancher-launched-kubernetes-clusters",
+    datastore: Datastore::AlwaysEtcd,
 };
 
 pub(super) static HARVESTER: PlatformSpec = PlatformSpec {
     title: "Harvester",
     control_plane: &UPGRADE_HARVESTER,
     picks_release: true,
+    backup: super::rke2::BACKUP,
     upgraders: &[&MACHINES],
     release_notes: Some(ReleaseNotes {
         of: "Harvester",

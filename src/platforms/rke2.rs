@@ -3,8 +3,8 @@
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source, SourcedHint};
 use super::limits::{PlatformLimits, UPSTREAM_ALIKE};
 use super::spec::{
-    LostWhenLagging, NO_HABITS, Offered, PlatformMarker, PlatformSpec, ReleaseNotes, SELF_MANAGED,
-    UpgradeBehaviour, VariantMarker, WayBack,
+    Backup, Datastore, LostWhenLagging, NO_HABITS, Offered, PlatformMarker, PlatformSpec, ReleaseNotes,
+    SELF_MANAGED, UpgradeBehaviour, VariantMarker, WayBack,
 };
 use super::template::Tested::{Rehearsal, Shell};
 use super::template::{AFTER_BACKUP, MinorNote, TaskScope, TaskTemplate, command_template};
@@ -72,7 +72,16 @@ const PLAIN: PlatformSpec = PlatformSpec {
         source: "https://docs.rke2.io/upgrades/roll-back",
         date: "2026-12-01",
     }),
+    backup: BACKUP,
     ..SELF_MANAGED
+};
+
+pub(super) const BACKUP: Backup = Backup {
+    how: "# {unless:no-etcd}{if:maybe-etcd|With embedded etcd, run}{unless:maybe-etcd|Run} `rke2 etcd-snapshot save` on a server.{if:maybe-etcd| An external database has its own tools.}
+# {if:no-etcd}No server has the role `etcd`, so back up the database with its own tools.
+# Also save `/var/lib/rancher/rke2/server/token`. A restore on another host needs that token.",
+    source: "https://docs.rke2.io/datastore/backup_restore",
+    datastore: Datastore::ShownByRole,
 };
 
 /// What to look at on a server that lacks a static pod.

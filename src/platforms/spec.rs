@@ -88,6 +88,8 @@ pub(crate) struct PlatformSpec {
     pub(crate) before_minor: &'static [MinorNote],
     /// Checkboxes for "Before you start", each printed if the plan takes the control plane or any node to the note's minor.
     pub(crate) before_any_host: &'static [MinorNote],
+    /// The backup from which the distribution can be restored.
+    pub(crate) backup: Backup,
     /// The distribution's release notes, which are linked beside those of Kubernetes.
     pub(crate) release_notes: Option<ReleaseNotes>,
     /// What remains to do after an upgrade.
@@ -183,6 +185,7 @@ pub(super) const SELF_MANAGED: PlatformSpec = PlatformSpec {
     before: &[],
     before_minor: &[],
     before_any_host: &[],
+    backup: general::BACKUP,
     release_notes: None,
     afterwards: &[],
     ending: None,
@@ -262,6 +265,26 @@ pub(crate) struct OperatorInput {
     pub(crate) variable: &'static str,
     /// The text that tells the operator what to set the shell variable to. It may have placeholders.
     pub(crate) meaning: &'static str,
+}
+
+/// How to back up a distribution's control plane so that it can be restored.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Backup {
+    /// The instructions below "Back up etcd": the command, and what else a restore needs.
+    pub(crate) how: &'static str,
+    /// The address of the vendor's procedure; empty if there is none.
+    pub(crate) source: &'static str,
+    pub(crate) datastore: Datastore,
+}
+
+/// What shows whether a distribution keeps its data in etcd.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Datastore {
+    AlwaysEtcd,
+    /// Its servers have the role `etcd` exactly if it does.
+    ShownByRole,
+    /// Pods of etcd can show that it does, and nothing shows that it does not.
+    NotShown,
 }
 
 /// Where a distribution publishes what changes in a minor.

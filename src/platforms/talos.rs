@@ -3,8 +3,8 @@
 use super::general;
 use super::hazards::{Source, SourcedHint, SystemSupport};
 use super::spec::{
-    KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, OperatorInput, PlatformMarker, PlatformSpec,
-    SELF_MANAGED, UpgradeBehaviour, WayBack, behaviour_that_updates_kube_proxy,
+    Backup, Datastore, KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, OperatorInput, PlatformMarker,
+    PlatformSpec, SELF_MANAGED, UpgradeBehaviour, WayBack, behaviour_that_updates_kube_proxy,
 };
 use super::template::Tested::Shell;
 use super::template::{
@@ -72,7 +72,14 @@ pub(crate) static SPEC: PlatformSpec = PlatformSpec {
         source: "https://github.com/siderolabs/go-kubernetes/blob/main/kubernetes/upgrade/path.go",
         date: "2026-12-26",
     }),
+    backup: BACKUP,
     ..SELF_MANAGED
+};
+
+const BACKUP: Backup = Backup {
+    how: "# Run `talosctl -n IP etcd snapshot FILE` for a healthy control plane node. Also keep the machine configuration of those nodes: a restore on a new machine needs its secrets.",
+    source: "https://docs.siderolabs.com/talos/v1.15/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery",
+    datastore: Datastore::AlwaysEtcd,
 };
 
 pub(crate) static SUPPORT: SystemSupport = SystemSupport {

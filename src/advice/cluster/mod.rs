@@ -14,6 +14,7 @@ use foldhash::{HashMap, HashSet};
 use super::etcd::EtcdPatches;
 use super::hosts::{CommandHosts, PackageManager};
 use crate::inventory::component::Component;
+use crate::inventory::os_image::OperatingSystem;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::release::Release;
 use crate::inventory::runs::ClusterHealth;
@@ -21,7 +22,7 @@ use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, Node, Workload};
 use crate::lists::group_by_key_in_first_seen_order;
 use crate::plan::steps::{Direction, StepPool};
-use crate::platforms::{DrainDestinations, NodeUpgrader, PlatformSpec, UserPodPlacement};
+use crate::platforms::{Backup, DrainDestinations, NodeUpgrader, PlatformSpec, UserPodPlacement, talos};
 use crate::policy::goal::TargetVersion;
 
 pub(super) struct SimulatedCluster<'a> {
@@ -235,6 +236,21 @@ impl<'a> SimulatedCluster<'a> {
                 variant
             }
             own => own.unwrap_or(self.platform),
+        }
+    }
+
+    /// The backup of the distribution. Talos runs Kubernetes' own releases, so under another tool only its nodes show it.
+    pub(super) fn backup(&self) -> Backup {
+        let mut hosts = self.inventory.nodes.iter().filter(|it| it.has_apiserver);
+        let has_talos = hosts.any(|it| {
+            it.machine
+                .image
+                .is_some_and(|own| own.system == OperatingSystem::Talos)
+        });
+        if has_talos {
+            talos::SPEC.backup
+        } else {
+            self.distribution().backup
         }
     }
 

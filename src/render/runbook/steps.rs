@@ -69,10 +69,11 @@ pub(super) fn write_steps(
                 remedied.join(". ")
             };
             let stop = of_task().find_map(|own| {
-                sentences::preflight::note_if_risk_fails_preflight(own, judgement, Some(step.number))
+                sentences::preflight::note_on_risk_and_preflight_check(own, judgement, Some(step.number))
             });
             parts.extend(stop.map(|note| Part::Instruction(vec![escape_sentence_for_markdown(&note)])));
-            if std::mem::replace(&mut linked_last, task.source()) == task.source() {
+            if std::mem::replace(&mut linked_last, task.source()) == task.source() || task.source().is_empty()
+            {
                 write_checkbox(&title, out)?;
             } else {
                 write_checkbox(
@@ -146,7 +147,7 @@ pub(super) fn write_risk(
         &escape_sentence_for_markdown(&sentences::risk::remediation(risk)),
         out,
     )?;
-    if let Some(stop) = sentences::preflight::note_if_risk_fails_preflight(risk, judgement, step) {
+    if let Some(stop) = sentences::preflight::note_on_risk_and_preflight_check(risk, judgement, step) {
         lines::write_wrapped("  ", "  ", &escape_sentence_for_markdown(&stop), out)?;
     }
     let verify = sentences::risk::command_to_verify_risk(risk, &access.kubectl_connection_flags());

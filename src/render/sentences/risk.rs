@@ -12,7 +12,7 @@ use crate::inventory::gap::RbacGrant;
 use crate::inventory::health::{OperatorState, UnhealthyOperator};
 use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
-use crate::platforms::{EmbeddedEtcd, kops};
+use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, kops};
 use crate::risks::{
     AutoscalerMismatch, CRI_O_REMEDY, CgroupEvidence, Evidence, INGRESS_NGINX_REMEDY, NoRoom, NotReady,
     OLD_CHAINS_REMEDY, Risk, RiskCheck, Unchecked, UncheckedReason,
@@ -359,7 +359,7 @@ pub(super) fn remediation_before(risk: &Risk, step: &str) -> String {
         Evidence::EtcdPatch { etcd, needed, chosen_by, has_newer_server, .. } => {
             embedded_etcd_patch_remedy(etcd, needed, *chosen_by, *has_newer_server)
         }
-        Evidence::KubeadmEtcd { upgrade, patch, .. } => kubeadm_etcd_remedy(&upgrade.needs, *patch, step),
+        Evidence::KubeadmEtcd { upgrade, patch, .. } => kubeadm_etcd_remedy(upgrade, *patch, step),
         Evidence::TalosEnds { talos, last, .. } => {
             let next = talos.minor.unwrap_or_default().saturating_add(1);
             format!(
@@ -510,24 +510,25 @@ fn embedded_etcd_patch_remedy(
     )
 }
 
-fn kubeadm_etcd_remedy(
-    needed_etcd_version: &semver::Version,
-    how_to_patch: EtcdPatchBy,
-    step: &str,
-) -> String {
+fn kubeadm_etcd_remedy(upgrade: &EtcdUpgrade, how_to_patch: EtcdPatchBy, step: &str) -> String {
+    let needed_etcd_version = &upgrade.needs;
     let tag = format!(
         "etcd.local.imageTag in the ConfigMap kubeadm-config to an image of {needed_etcd_version} or a later patch"
     );
-    let waiver = "If you set the tag only for this step, or pass --etcd-upgrade=false, accept this risk with a waiver.";
+    let waiver = if upgrade.has_failed {
+        " If you set the tag only for the upgrade, or pass --etcd-upgrade=false, first accept this risk with a waiver."
+    } else {
+        ""
+    };
     match how_to_patch {
         EtcdPatchBy::TagBefore(minor) => format!(
             "Just before {step}, set {tag}. Then run 'kubeadm upgrade apply' for the running patch of {minor} on one control plane \
              node, and 'kubeadm upgrade node' on the others, one at a time. Then remove the tag. Both commands discard manual \
              edits to the manifests, the kubelet's configuration, CoreDNS and kube-proxy, so back up etcd and follow the \
-             runbook's warnings for them. {waiver}"
+             runbook's warnings for them.{waiver}"
         ),
         EtcdPatchBy::TagInStep => format!(
-            "First set {tag}, which {step} then installs. Remove the tag after it, as the runbook says. {waiver}"
+            "First set {tag}, which {step} then installs. Remove the tag after it, as the runbook says.{waiver}"
         ),
         EtcdPatchBy::Kubespray(minor) => format!(
             "Just before {step}, use a Kubespray release that has etcd {needed_etcd_version} or a later patch. Leave kube_version at the \

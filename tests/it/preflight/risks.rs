@@ -527,3 +527,20 @@ fn a_dump_of_hypershift_says_whether_it_lacks_the_operators() {
         .has("GO for")
         .lacks("ClusterOperators");
 }
+
+#[test]
+fn the_waiver_for_etcd_comes_before_the_remedy_and_adds_no_flag() {
+    let (dump, runbook) = (of("v1.33.4", kubeadm("3.5.21", |it| it)), "-t 1.34 -o runbook");
+    Page(dump.run(runbook).stdout)
+        .has_in_order(&[
+            "print the runbook again with --accept FILE",
+            "apply the remedy in that copy",
+        ])
+        .lacks("adds no flag");
+    Page(dump.run("-t 1.34 --preflight").stdout).has("apply the fix in that copy");
+    let file = dump.write(
+        "waiver.yaml",
+        &format!("{WAIVER}control-plane/etcd-patch, until: 2999-01-01}}"),
+    );
+    Page(dump.run(&format!("{runbook} --accept {file}")).stdout).has("The waiver adds no flag");
+}

@@ -1,6 +1,7 @@
 //! Tests of the runbook: its rules on every platform, the advice that once was dangerous, each pool's deadline, and its
 //! blocks and waits as they run.
 
+mod backups;
 mod behind;
 #[cfg(unix)] // It runs the blocks in sh.
 mod blocks;

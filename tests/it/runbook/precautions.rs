@@ -330,3 +330,35 @@ fn a_rollback_on_eks_asks_about_newer_features_before_nodes_go_back() {
         .runbook("--rollback")
         .has_in_order(&["no EKS feature that 1.33 lacks", "## Step 1"]);
 }
+
+#[test]
+fn a_ready_server_without_a_vote_waits_for_the_others_if_another_is_down() {
+    let page_with = |third: &str| {
+        let mut cluster = of("k3s");
+        let servers = cluster.nodes.iter_mut();
+        for (server, (ready, vote)) in servers.zip([("True", "True"), ("True", "False"), (third, third)]) {
+            server.json["metadata"]["labels"]["node-role.kubernetes.io/etcd"] = json!("true");
+            server.json["status"]["conditions"] =
+                json!([{"type": "Ready", "status": ready}, {"type": "EtcdIsVoter", "status": vote}]);
+        }
+        cluster.runbook("--target 1.34.9")
+    };
+    let checks_before = |page: &Page, host: &str| {
+        let own = page
+            .0
+            .split("- [ ] ")
+            .find(|it| it.contains(&format!("ssh {host} ")))
+            .unwrap();
+        own.split("ssh ").next().unwrap().contains("node/cp-1=")
+    };
+    let one_down = page_with("True");
+    one_down.has_in_order(&["ssh cp-2 ", "ssh cp-1 "]);
+    assert!(!checks_before(&one_down, "cp-2"), "{}", one_down.0);
+    let two_down = page_with("False");
+    two_down.has_in_order(&["ssh cp-3 ", "ssh cp-2 ", "ssh cp-1 "]);
+    assert!(
+        checks_before(&two_down, "cp-2") && !checks_before(&two_down, "cp-3"),
+        "{}",
+        two_down.0
+    );
+}

@@ -48,11 +48,9 @@ fn paste_each_too_early(start: &World, flags: &str) -> usize {
         {
             let mut pasted = state.clone();
             step.tick(&mut pasted, checkbox, false);
-            // `kubeadm upgrade node` installs the version that the last `apply` has stored in the cluster.
-            let changes_nothing = ["Only after `apply`", "Only wait for it."]
-                .iter()
-                .any(|it| checkbox.0.contains(it));
-            if changes_nothing || pasted.versions(|_| true) == state.versions(|_| true) {
+            if checkbox.0.contains("Only wait for it.")
+                || pasted.versions(|_| true) == state.versions(|_| true)
+            {
                 continue;
             }
             if stops(state, checkbox, &boxes) {
@@ -104,8 +102,46 @@ fn the_wait_stands_once_before_the_loop_and_only_after_a_step_for_the_control_pl
     let workers = checkboxes(&page.step(3).0).pop().unwrap();
     workers.has_in_order(&[guard, "for node in", "kubectl drain"]);
     assert_eq!(workers.joined().matches(guard).count(), 1, "{}", workers.0);
-    assert_eq!(page.0.matches("fails at once").count(), 1, "{}", page.0);
+    assert_eq!(
+        page.0.matches("kube-apiserver` fails at once").count(),
+        1,
+        "{}",
+        page.0
+    );
     World::of("eks", &[(0, 0); 2])
         .page("-t 1.36 --lockstep")
         .lacks("wait kube-apiserver=");
+}
+
+#[test]
+fn kubeadm_upgrade_node_stops_until_apply_has_upgraded_the_first_node() {
+    for (target, version) in [("1.35", "1.35"), ("1.34.9", "1.34.9")] {
+        let start = World::of("kubeadm", &[(0, 0); 2]);
+        let words = format!("-t {target}");
+        let (report, boxes) = (start.report(&words), checkboxes(&start.page(&words).step(1).0));
+        let with = |command: &'static str| boxes.iter().filter(move |it| it.0.contains(command));
+        let step = Step {
+            report: &report,
+            json: steps(&report)[0],
+            text: String::new(),
+        };
+        let mut applied = start.clone();
+        step.tick(
+            &mut applied,
+            with("sudo kubeadm upgrade apply").next().unwrap(),
+            false,
+        );
+        assert_eq!(with("sudo kubeadm upgrade node").count(), 2);
+        for checkbox in with("sudo kubeadm upgrade node") {
+            let guard = [
+                "wait",
+                &format!("control-plane,node/cp-1={version}"),
+                "--timeout",
+                "0",
+            ];
+            assert_eq!(guards(checkbox), [guard]);
+            checkbox.has_in_order(&["--timeout 0", "ssh "]);
+            assert!(!start.run(guard).status.success() && applied.run(guard).status.success());
+        }
+    }
 }

@@ -577,3 +577,16 @@ fn a_rollback_has_the_finding_of_its_platform_if_that_is_known() {
         "a cluster cannot be downgraded",
     ]);
 }
+
+#[test]
+fn ibm_is_told_which_version_to_install() {
+    of("iks")
+        .runbook("--target 1.35")
+        .has("cluster master update --version 1.35`");
+    of("iks")
+        .runbook("--target 1.34.9")
+        .has("cluster master update --version 1.34.9`");
+    of("roks")
+        .runbook("--target 1.35")
+        .has_in_order(&["with Kubernetes 1.35", "update --version RELEASE`"]);
+}

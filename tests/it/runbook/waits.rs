@@ -22,7 +22,7 @@ fn arguments(line: &str) -> Vec<String> {
 
 /// Whether this is the wait that stops a block which is pasted too early.
 fn is_guard(line: &str) -> bool {
-    line.contains("wait kube-apiserver=") && line.contains(" --timeout 0")
+    line.contains(" --timeout 0")
 }
 
 fn commands(page: &Page, is_such: fn(&str) -> bool) -> Vec<Vec<String>> {

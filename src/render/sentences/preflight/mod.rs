@@ -19,7 +19,7 @@ use super::pools::PoolsOfNodes;
 use super::risk;
 use crate::plan::steps::{Step, StepKind};
 use crate::report::{FindingRow, Judgement, PreflightAnswer, Refusal, Severity, Stop, StopCause, WayOn};
-use crate::risks::Risk;
+use crate::risks::{Evidence, Risk};
 
 /// How many risks with one key the first line of STOP names.
 const NAMED_RISKS: usize = 2;
@@ -160,18 +160,29 @@ fn advice_to_waive_unhealthy_control_plane(key: &str) -> String {
     )
 }
 
-/// The note below a risk in a runbook: that the preflight check stops for this risk, and how to accept it. `None` if
-/// no check stops for it. `step` is the one in which the risk stands.
-pub(in crate::render) fn note_if_risk_fails_preflight(
+/// The note below a risk in a runbook: that the preflight check stops for this risk and how to accept it, or what a waiver
+/// leaves to do. `step` is the one in which the risk stands.
+pub(in crate::render) fn note_on_risk_and_preflight_check(
     found_risk: &Risk,
     report: &Judgement,
     step: Option<usize>,
 ) -> Option<String> {
-    let waiver = match WayOn::of_stopping_risk(found_risk) {
+    let way_on = WayOn::of_stopping_risk(found_risk);
+    if found_risk.is_accepted()
+        && way_on.is_some()
+        && matches!(found_risk.evidence, Evidence::KubeadmEtcd { .. })
+    {
+        return Some(
+            "The waiver adds no flag to the commands below, and sets no tag. Apply your remedy yourself."
+                .to_owned(),
+        );
+    }
+    let waiver = match way_on {
         Some(WayOn::Waiver) => format!(" {}", advice_to_waive_unhealthy_control_plane(found_risk.key())),
         Some(WayOn::PrintedWaiver) => {
-            " A remedy that the cluster does not show needs the waiver that STOP prints. Save it in a file, and print the \
-         runbook again with --accept FILE."
+            " A remedy that the cluster does not show needs the waiver that STOP prints. First save that in a file, and \
+             print the runbook again with --accept FILE. Then apply the remedy in that copy, because a new runbook does \
+             not keep your edits."
                 .to_owned()
         }
         _ => String::new(),

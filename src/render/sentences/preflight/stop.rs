@@ -360,7 +360,14 @@ impl StopWriter<'_> {
             }
             _ => "If the cluster will not show your fix",
         };
-        self.text(format!("{when}, save this in a file, and add --accept FILE:"));
+        // A new runbook does not keep a flag that was added to the commands of the old one.
+        let then = match &stop.cause {
+            StopCause::Risks(risks) if matches!(risks[0].evidence, Evidence::KubeadmEtcd { .. }) => {
+                "print the runbook with --accept FILE, and apply the fix in that copy"
+            }
+            _ => "and add --accept FILE",
+        };
+        self.text(format!("{when}, save this in a file, {then}:"));
         let quoted = (stop.nodes.iter()).map(|it| serde_json::Value::from(it.as_str()).to_string());
         let nodes =
             (!stop.nodes.is_empty()).then(|| format!("nodes: [{}], ", Vec::from_iter(quoted).join(", ")));

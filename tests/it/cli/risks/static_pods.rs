@@ -186,9 +186,9 @@ fn blocks(dump: &Dump) -> Vec<(String, Vec<&'static str>)> {
     let runbook = dump.run("-t 1.35 -o runbook --finish-nodes=false").stdout;
     let blocks = runbook.split("**Node ").skip(1).map(|block| {
         let host = block.split_once("**").unwrap().0;
-        let check = block
-            .lines()
-            .find(|line| line.contains("kubectl skew wait") && line.contains("=1."));
+        let check = block.lines().find(|line| {
+            line.contains("kubectl skew wait") && line.contains("=1.") && !line.contains("--timeout 0")
+        });
         let waits =
             |other: &&str| *other != host && check.is_some_and(|it| it.contains(&format!("node/{other}=")));
         (host.to_owned(), THREE.into_iter().filter(waits).collect())
