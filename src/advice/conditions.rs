@@ -4,12 +4,13 @@
 use std::collections::BTreeMap;
 
 use super::cluster::SimulatedCluster;
-use super::{etcd, kops};
+use super::kops;
 use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Minor;
 use crate::inventory::{KubeProxy, Node};
 use crate::plan::steps::Plan;
+use crate::platforms::kubeadm_etcd::STEPS;
 use crate::platforms::{self, Datastore};
 
 /// The condition that the current step changes only the patch.
@@ -67,7 +68,7 @@ impl TemplateConditions {
                 instances.any(|it| it.component == Component::CloudControllerManager),
             ),
         ]);
-        all.extend(etcd::template_conditions(cluster));
+        all.extend(conditions_about_etcd(cluster));
         all.extend(kops::template_conditions(cluster));
         all.extend(platforms::upgraders().filter_map(|it| Some((it.condition?, false))));
         all.extend(
@@ -92,6 +93,38 @@ impl TemplateConditions {
     pub(super) fn holds_for_task(&self, name: &str, task_minor: Minor) -> bool {
         parse_minor(name).map_or_else(|| self.is_set(name), |minor| task_minor >= minor)
     }
+}
+
+/// The conditions about etcd that templates may name, on any platform, each with whether it holds.
+fn conditions_about_etcd(cluster: &SimulatedCluster<'_>) -> [(&'static str, bool); 6] {
+    let (inventory, pods) = (cluster.inventory, &cluster.inventory.details.static_pods);
+    let oldest = pods
+        .oldest_etcd_version()
+        .filter(|_| pods.shows_all_etcd_versions(inventory));
+    let [for_3_6, for_3_7] = STEPS.each_ref().map(|step| oldest >= Some(&step.upgrade.needs));
+    let hosts = cluster
+        .non_virtual_nodes()
+        .filter(|&node| cluster.is_server(node))
+        .count();
+    [
+        // Every control plane node has an etcd pod.
+        (
+            "etcd-pods",
+            pods.shows_all_etcd_members(inventory) && !pods.etcd.is_empty(),
+        ),
+        // The number of members is certain only with `etcd-pods`.
+        (
+            "two-members",
+            !pods.etcd.is_empty() && pods.etcd.len().max(hosts) == 2,
+        ),
+        (
+            "past-etcd-3.5",
+            oldest.is_some_and(|it| (it.major, it.minor) > (3, 5)),
+        ),
+        ("over-three-members", pods.etcd.len() > 3),
+        ("ready-for-etcd-3.6", for_3_6),
+        ("ready-for-etcd-3.7", for_3_7),
+    ]
 }
 
 /// Whether the cluster keeps its data in etcd; `None` if the input does not show that.

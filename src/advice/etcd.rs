@@ -6,35 +6,17 @@ use std::collections::BTreeSet;
 use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
 use super::kubeadm;
-use super::model::{Subject, Task};
+use super::model::{EtcdPatchBy, Subject, Task};
 use super::script::RunbookWriter;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Node};
+use crate::platforms::TaskTemplate;
 use crate::platforms::kubeadm_etcd::{
     CHOICE, EXPERIMENTAL_FLAGS, KubeadmEtcdUpgrade, MEMBERS, PATCH_BEFORE, PATCH_BY_TAG, PATCH_FIRST,
     REMOVE_TAG, STEPS,
 };
-use crate::platforms::{EtcdUpgrade, TaskTemplate};
-
-/// How the members of etcd can get the patch that a step needs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum EtcdPatchBy {
-    /// Set `etcd.local.imageTag`, and run `kubeadm upgrade` for this minor, which all control plane nodes run just before
-    /// the step.
-    TagBefore(Minor),
-    /// Set `etcd.local.imageTag`, so that the step's own `kubeadm upgrade` installs the patch.
-    TagInStep,
-    /// Patch etcd by hand, as its manual describes, because kubeadm of this minor may not start the older etcd.
-    Hand(Minor),
-    /// Run Kubespray's playbook for this minor, which the cluster runs just before the step.
-    Kubespray(Minor),
-}
-
-/// The minor upgrades of etcd in a step for which a member may lack the required patch of its current minor, each with the
-/// way to install that patch.
-pub(crate) type EtcdPatches = Vec<(&'static EtcdUpgrade, EtcdPatchBy)>;
 
 /// Writes the tasks that run `kubeadm upgrade` on each control plane node (`host_drafts`), with the checkboxes for etcd's
 /// version before and after them.
@@ -116,38 +98,6 @@ pub(super) fn remove_leftover_etcd_image_tag_task(
 pub(super) fn experimental_flags_check(cluster: &SimulatedCluster<'_>, to: Minor) -> Option<&'static str> {
     (kubeadm::manages_control_plane(cluster) && to.number() >= EXPERIMENTAL_FLAGS.minor)
         .then_some(EXPERIMENTAL_FLAGS.text)
-}
-
-/// The conditions about etcd that templates may name, on any platform, each with whether it holds.
-pub(super) fn template_conditions(cluster: &SimulatedCluster<'_>) -> [(&'static str, bool); 6] {
-    let (inventory, pods) = (cluster.inventory, &cluster.inventory.details.static_pods);
-    let oldest = pods
-        .oldest_etcd_version()
-        .filter(|_| pods.shows_all_etcd_versions(inventory));
-    let [for_3_6, for_3_7] = STEPS.each_ref().map(|step| oldest >= Some(&step.upgrade.needs));
-    let hosts = cluster
-        .non_virtual_nodes()
-        .filter(|&node| cluster.is_server(node))
-        .count();
-    [
-        // Every control plane node has an etcd pod.
-        (
-            "etcd-pods",
-            pods.shows_all_etcd_members(inventory) && !pods.etcd.is_empty(),
-        ),
-        // The number of members is certain only with `etcd-pods`.
-        (
-            "two-members",
-            !pods.etcd.is_empty() && pods.etcd.len().max(hosts) == 2,
-        ),
-        (
-            "past-etcd-3.5",
-            oldest.is_some_and(|it| (it.major, it.minor) > (3, 5)),
-        ),
-        ("over-three-members", pods.etcd.len() > 3),
-        ("ready-for-etcd-3.6", for_3_6),
-        ("ready-for-etcd-3.7", for_3_7),
-    ]
 }
 
 /// The minor of the oldest kube-apiserver today, which is the minor of kubeadm that has run on every host.

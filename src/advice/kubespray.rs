@@ -3,7 +3,7 @@
 
 use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
-use super::etcd::EtcdPatchBy;
+use super::model::EtcdPatchBy;
 use super::script::RunbookWriter;
 use super::shell;
 use crate::inventory::gap::{Gap, GapReason};

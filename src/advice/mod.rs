@@ -8,12 +8,11 @@
 //! pool its own deadline, `batch` has the nodes that one command replaces, `selection` names the nodes for a `wait`, and `loops` the
 //! `hosts` of a loop. The result is a `draft`, whose text `access`, `conditions`, `words`, `script` and `shell` write.
 //!
-//! `checklist` has the lists before and after the steps, `checks` their sentences, `backup` the backups,
-//! `cordoned` and `cloud_manager` the
-//! checkboxes for cordoned hosts and for that add-on, `preflight` the check before a control plane upgrade, `closing` the
-//! last check, `quorum` the check of the other control-plane hosts, `apiservers_first` the one that stops a block which is
-//! pasted too early, and `release` the patch that commands name. `stage` puts
-//! everything together.
+//! `checklist` has the lists before and after the steps, and `checks` their sentences. `backup`, `cordoned` and `cloud_manager`
+//! have the checkboxes for backups, for cordoned hosts and for that add-on, and `room` the warning for a drain without room.
+//! `preflight` has the check before a control plane upgrade, `closing` the last check, `quorum` the check of the other
+//! control-plane hosts, and `apiservers_first` the one that stops a block which is pasted too early. `release` chooses the patch
+//! that commands name. `stage` puts everything together for a `request`.
 
 mod access;
 mod apiservers_first;
@@ -45,6 +44,8 @@ mod preflight;
 mod procedure;
 mod quorum;
 mod release;
+mod request;
+mod room;
 mod script;
 mod selection;
 mod shell;
@@ -55,8 +56,7 @@ mod words;
 
 pub use crate::platforms::Tested;
 pub(crate) use access::ClusterAccess;
-pub(crate) use closing::RunbookRequest;
-pub(crate) use etcd::EtcdPatchBy;
-pub(crate) use model::PatchRange;
 pub use model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task, Variable};
+pub(crate) use model::{EtcdPatchBy, PatchRange};
+pub(crate) use request::RunbookRequest;
 pub(crate) use stage::build_runbook_advice;

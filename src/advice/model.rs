@@ -1,9 +1,9 @@
 //! The types of the advice.
 
-use super::etcd::EtcdPatches;
 use super::shell;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Command, Plan, Reason, StepPool};
+use crate::platforms::EtcdUpgrade;
 use crate::platforms::{KeptByUpgrade, TaskPurpose, Tested, WayBack};
 
 /// How to carry out a plan on one cluster. Without steps it has only the tasks for cordoned hosts and the closing check.
@@ -118,6 +118,24 @@ impl Advice {
     }
 }
 
+/// How the members of etcd can get the patch that a step needs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum EtcdPatchBy {
+    /// Set `etcd.local.imageTag`, and run `kubeadm upgrade` for this minor, which all control plane nodes run just before
+    /// the step.
+    TagBefore(Minor),
+    /// Set `etcd.local.imageTag`, so that the step's own `kubeadm upgrade` installs the patch.
+    TagInStep,
+    /// Patch etcd by hand, as its manual describes, because kubeadm of this minor may not start the older etcd.
+    Hand(Minor),
+    /// Run Kubespray's playbook for this minor, which the cluster runs just before the step.
+    Kubespray(Minor),
+}
+
+/// The minor upgrades of etcd in a step for which a member may lack the required patch of its current minor, each with the
+/// way to install that patch.
+pub(crate) type EtcdPatches = Vec<(&'static EtcdUpgrade, EtcdPatchBy)>;
+
 /// How to carry out one step, and what it really does.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
@@ -128,6 +146,8 @@ pub struct StepAdvice {
     pub(crate) moved: Vec<MovedNode>,
     pub(super) is_final: bool,
     pub(super) without_downgrade: Option<&'static str>,
+    /// Whether the step upgrades the control plane, and a rollback is ruled out or not supported.
+    pub(crate) may_be_final: bool,
     /// Whether the step upgrades the control plane of a platform of which it is not known if it offers a rollback.
     pub(crate) lacks_terms: bool,
     /// Whether nodes may follow this upgrade of the control plane by themselves, as those of Karpenter do.

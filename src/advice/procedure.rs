@@ -3,7 +3,7 @@
 use super::cluster::SimulatedCluster;
 use super::draft::TaskDraft;
 use super::script::RunbookWriter;
-use super::{cluster_api, fargate, k0s, kubespray, nodes, talos};
+use super::{cluster_api, fargate, k0s, kubespray, room, talos};
 use crate::plan::steps::Step;
 use crate::platforms::SpecialProcedure;
 
@@ -24,7 +24,7 @@ pub(super) fn add_platform_details_to_control_plane_task(
         }
         SpecialProcedure::ControlPlanePlay => {
             kubespray::note_etcd_upgrade(draft, cluster, step);
-            nodes::warn_if_pods_have_nowhere_to_go(draft, cluster, script, moved_nodes);
+            room::warn_if_pods_have_nowhere_to_go(draft, cluster, script, moved_nodes);
         }
         SpecialProcedure::Talos => talos::prepare_talosctl_upgrade_k8s(draft, cluster, script, step.from),
         _ => {}
@@ -60,7 +60,7 @@ pub(super) fn add_platform_details_to_node_task(
         }
         SpecialProcedure::K0s => k0s::note_hosts_missed_by_earlier_upgrade(draft, cluster, script),
         SpecialProcedure::ControlPlanePlay => {
-            nodes::warn_if_pods_have_nowhere_to_go(draft, cluster, script, upgraded_nodes);
+            room::warn_if_pods_have_nowhere_to_go(draft, cluster, script, upgraded_nodes);
         }
         SpecialProcedure::WorkerPlay => {
             kubespray::limit_ansible_play_to_nodes(
@@ -69,7 +69,7 @@ pub(super) fn add_platform_details_to_node_task(
                 upgraded_nodes,
                 has_rollout_flag,
             );
-            nodes::warn_if_pods_have_nowhere_to_go(draft, cluster, script, upgraded_nodes);
+            room::warn_if_pods_have_nowhere_to_go(draft, cluster, script, upgraded_nodes);
         }
         _ => {}
     }

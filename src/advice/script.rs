@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::ClusterAccess;
-use super::closing::RunbookRequest;
 use super::cluster::SimulatedCluster;
 use super::conditions::{self, TemplateConditions};
 use super::draft::{TaskDraft, UncordonAfterDrain};
@@ -11,6 +10,7 @@ use super::hosts::CommandHosts;
 use super::model::{Part, Subject, Task, Variable};
 use super::preflight::Preflight;
 use super::release::ReleaseChooser;
+use super::request::RunbookRequest;
 use super::shell;
 use super::wait::WaitCommands;
 use super::words::{self, CommonPlaceholder};

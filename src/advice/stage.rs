@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::ClusterAccess;
-use super::closing::RunbookRequest;
 use super::cluster::SimulatedCluster;
 use super::deadline::StepDeadlines;
 use super::model::{Advice, MovedNode, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::preflight::Preflight;
+use super::request::RunbookRequest;
 use super::script::RunbookWriter;
 use super::{
     backup, checklist, closing, cloud_manager, conditions, control_plane, cordoned, fargate, kube_proxy,
@@ -84,11 +84,11 @@ pub(crate) fn build_runbook_advice(
             advice.lacks_terms = way_back.is_none();
             let unsupported = way_back.filter(|way| !platforms::supports_downgrade(way.name));
             advice.without_downgrade = unsupported.map(|way| way.name);
-            let has_way_back = way_back.is_some()
-                && !advice.is_final
-                && unsupported.is_none()
-                && !matches!(step.going_back, Some(GoingBack::NotPossible { .. }));
-            if place > 0 && !has_way_back && !cluster.is_control_plane_managed() {
+            advice.may_be_final = advice.is_final
+                || unsupported.is_some()
+                || matches!(step.going_back, Some(GoingBack::NotPossible { .. }));
+            if place > 0 && (advice.may_be_final || advice.lacks_terms) && !cluster.is_control_plane_managed()
+            {
                 advice
                     .tasks
                     .insert(0, backup::new_backup(&cluster, &mut script, step.to));

@@ -11,8 +11,8 @@ use std::hash::Hash;
 
 use foldhash::{HashMap, HashSet};
 
-use super::etcd::EtcdPatches;
 use super::hosts::{CommandHosts, PackageManager};
+use super::model::EtcdPatches;
 use crate::inventory::component::Component;
 use crate::inventory::os_image::OperatingSystem;
 use crate::inventory::read_gap::Resource;

@@ -8,7 +8,7 @@ use super::lines::{
 };
 use crate::advice::{ClusterAccess, Part, PoolMove, StepAdvice, Subject, Task};
 use crate::inventory::component::Component;
-use crate::plan::steps::{Direction, GoingBack, Plan, Reason, Step, StepKind, StepNote};
+use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind, StepNote};
 use crate::platforms::TaskPurpose;
 use crate::render::advice::{
     pool_version_change_text, replaced_nodes_note, rollback_cost_phrase, step_version_change_text,
@@ -215,11 +215,8 @@ fn write_side_effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> 
             out,
         )?;
     }
-    let is_final = advice.is_final()
-        || advice.platform_name_if_rollback_unsupported().is_some()
-        || matches!(step.going_back, Some(GoingBack::NotPossible { .. }));
     match rollback_cost_phrase(step, advice) {
-        Some(cost) if is_final => write_paragraph(&format!("**This step {cost}.**"), out)?,
+        Some(cost) if advice.may_be_final => write_paragraph(&format!("**This step {cost}.**"), out)?,
         Some(cost) => write_paragraph(&format!("This step {cost}."), out)?,
         None => {}
     }

@@ -99,7 +99,7 @@ fn apiserver_version_range_text(report: &Report, effective_minor: Minor) -> Opti
     let releases = own.filter_map(|it| {
         let release = Release::of_image_tag(&it.version.as_ref()?.parse().ok()?);
         // OpenShift has shipped final releases with the suffix of a pre-release.
-        Some(if it.from == InstanceSource::ClusterOperator.name() {
+        Some(if it.source == InstanceSource::ClusterOperator {
             release.without_pre_release()
         } else {
             release
