@@ -15,7 +15,6 @@ mod faults;
 mod licences;
 mod packaging;
 mod plan;
-mod plans;
 mod policy;
 mod preflight;
 mod readme;

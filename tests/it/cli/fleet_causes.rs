@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::command::{Ran, command};
-use crate::runbook::clusters::Page;
+use crate::runbook::support::clusters::Page;
 use crate::support::objects::{Object, control_plane, kube_proxy, list, node};
 
 const TALOS: &str = "Talos 1.12 supports Kubernetes only up to 1.35";

@@ -6,7 +6,7 @@ use regex_lite::Regex;
 use serde_json::Value;
 
 use super::command::{Ran, command, on_dump};
-use crate::runbook::clusters::{Page, of};
+use crate::runbook::support::clusters::{Page, of};
 use crate::support::objects::{Object, cluster_operator, list, pod};
 
 const QUESTION: &str = "--server-version v1.34.3 -t 1.35 --finish-nodes";

@@ -1,7 +1,7 @@
 //! A pasted table, even with labels, does not show reliably who manages its nodes.
 
 use super::command::{Ran, skew};
-use crate::runbook::clusters::Page;
+use crate::runbook::support::clusters::Page;
 use crate::support::objects::{kube_proxy, list, node};
 
 const VERSION: &str = "v1.35.9-eks-117f323";

@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::access_proxy::{AccessProxy, BLOCKED, kubeconfig};
 use crate::cli::command::skew;
-use crate::runbook::clusters::Page;
+use crate::runbook::support::clusters::Page;
 use crate::support::fake_apiserver::{Encoding, Place, Reply, Server, cluster, json_status};
 
 #[test]

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::access_proxy::{AccessProxy, BLOCKED, kubeconfig};
-use crate::runbook::clusters::Page;
+use crate::runbook::support::clusters::Page;
 
 const ARN: &str = "arn:aws:eks:eu-west-1:111122223333:cluster/platform-production";
 

@@ -4,7 +4,7 @@ use jiff::Timestamp;
 use serde_json::json;
 
 use super::access_proxy::{AccessProxy, READY, kubeconfig};
-use crate::runbook::clusters::Page;
+use crate::runbook::support::clusters::Page;
 
 #[test]
 fn only_the_page_of_one_cluster_has_it() {

@@ -1,6 +1,7 @@
 //! Tests of the planner: against the least work found by trying everything, against plans written by hand, and against
-//! its own check.
+//! its own check. `command_line` has the plans that the binary prints.
 
+mod command_line;
 mod exhaustive;
 mod found;
 mod moved_by_hops;

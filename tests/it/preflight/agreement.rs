@@ -4,7 +4,7 @@ use super::risks::{SERVER, cases, of, on_system};
 use super::ways_on::{kubeadm_with, workers};
 use crate::cli::command::skew;
 use crate::cli::risks::Dump;
-use crate::runbook::clusters::Page;
+use crate::runbook::support::clusters::Page;
 use crate::support::objects::{kube_proxy, node};
 
 const NO_NODE: &str = "no node must be upgraded first";

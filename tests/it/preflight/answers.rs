@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::cli::command::{Ran, on_dump, skew};
-use crate::runbook::clusters::Page;
+use crate::runbook::support::clusters::Page;
 use crate::support::objects::{
     Object, cluster_operator, control_plane, control_plane_node, control_plane_pod, list, node,
 };

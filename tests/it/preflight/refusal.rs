@@ -2,7 +2,7 @@
 
 use super::risks::{answer, kubeadm_at, of};
 use crate::cli::risks::Dump;
-use crate::runbook::clusters::Page;
+use crate::runbook::support::clusters::Page;
 use crate::support::objects::{Object, node};
 
 const RUNS: &str = "v1.35.6";

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::cli::command::skew;
 use crate::cli::risks::health::with_budgets;
 use crate::cli::risks::{Dump, eks, node, pod, texts, with_info};
-use crate::runbook::clusters::Page;
+use crate::runbook::support::clusters::Page;
 use crate::support::objects::{self, Object, cluster_operator, control_plane_node, kube_proxy};
 
 const RUNS: &str = "v1.34.2";

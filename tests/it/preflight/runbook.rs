@@ -1,8 +1,8 @@
 //! The preflight check before a control plane upgrade: its place, its flags, and the steps that have none. `followed` runs it.
 
-use crate::runbook::clusters::{MANAGED, Page, SELF_MANAGED, all_runbooks, of, run};
-use crate::runbook::waits::gates;
-use crate::runbook::world::World;
+use crate::runbook::commands::waits::gates;
+use crate::runbook::support::clusters::{MANAGED, Page, SELF_MANAGED, all_runbooks, of, run};
+use crate::runbook::support::world::World;
 use crate::support::objects::{Object, apiserver_lease, control_plane_node, list};
 
 const GATE: &str = "kubectl skew --target 1.35 --preflight";

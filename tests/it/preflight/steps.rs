@@ -1,8 +1,8 @@
 //! `--preflight` says GO only if the control plane upgrade is the next step of the plan.
 
-use crate::runbook::clusters::Page;
-use crate::runbook::stock::STOCK;
-use crate::runbook::world::World;
+use crate::runbook::followed::stock_clusters::STOCK;
+use crate::runbook::support::clusters::Page;
+use crate::runbook::support::world::World;
 
 const ASK: &str = "-t 1.35 --preflight";
 const FEWEST: &str = "--finish-nodes=false";
@@ -80,7 +80,7 @@ fn a_waiver_for_one_node_does_not_excuse_the_others_of_its_step() {
 #[test]
 fn a_worker_that_is_not_ready_stops_it_only_where_the_platform_refuses_the_upgrade() {
     for (platform, passes) in [("oke", false), ("eks", true)] {
-        let mut cluster = crate::runbook::clusters::of(platform);
+        let mut cluster = crate::runbook::support::clusters::of(platform);
         let mut down = cluster.nodes[0].clone();
         down.name = "down".to_owned();
         down.json["status"]["conditions"] = serde_json::json!([{"type": "Ready", "status": "False"}]);
@@ -92,9 +92,10 @@ fn a_worker_that_is_not_ready_stops_it_only_where_the_platform_refuses_the_upgra
 #[test]
 fn a_control_plane_kubelet_for_which_kubeadm_refuses_the_step_stops_it() {
     let with_host_at = |minor| {
-        behind("kubeadm", [0, 0]).changed(crate::runbook::installers::kubelet("cp-1"), |it| {
-            it.set((minor, 1, 0))
-        })
+        behind("kubeadm", [0, 0]).changed(
+            crate::runbook::followed::changed_stock_clusters::kubelet("cp-1"),
+            |it| it.set((minor, 1, 0)),
+        )
     };
     let patch = "-t 1.34.9 --preflight --finish-nodes=false";
     Page(with_host_at(30).ask(patch))

@@ -5,7 +5,7 @@ use serde_json::json;
 use super::risks::{ETCD, SERVER, cases, kubeadm_at, of};
 use super::ways_on::{kubeadm_with, stop, workers};
 use crate::cli::risks::{Dump, node};
-use crate::runbook::clusters::Page;
+use crate::runbook::support::clusters::Page;
 
 const LAST: &str = "Do not start the upgrade. The whole report: --details";
 

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::risks::{answer, kubeadm_at, of};
 use crate::cli::risks::Dump;
-use crate::runbook::clusters::Page;
+use crate::runbook::support::clusters::Page;
 use crate::support::objects::{Object, control_plane_pod, kube_proxy, kube_proxy_image, node};
 
 const RUNS: &str = "v1.35.6";

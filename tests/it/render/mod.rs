@@ -11,6 +11,8 @@ mod json;
 mod junit;
 mod large;
 mod markdown;
+mod nodes_that_follow;
+mod out_of_policy;
 pub(crate) mod patch;
 mod runners;
 mod samples;

@@ -1,56 +1,12 @@
-//! Tests of the runbook: its rules on every platform, the advice that once was dangerous, each pool's deadline, and its
-//! blocks and waits as they run.
+//! Tests of the runbook, by subject. A test of what only one platform does goes into `platforms`.
 
-mod backups;
-mod behind;
-#[cfg(unix)] // It runs the blocks in sh.
-mod blocks;
-mod causes;
-mod churn;
-mod cloud_manager;
-pub(crate) mod clusters;
-mod cordoned;
-mod cri_o;
-mod dangers;
-mod deadlines;
-mod default_plan;
-mod distributions;
-mod drained;
-mod ends;
-mod etcd;
-mod even_minors;
-mod followed;
-mod formats;
-mod hinted;
-pub(crate) mod installers;
-mod interrupted;
-mod k0s;
-mod kept_cordoned;
-mod kops;
-mod kubeadm;
-mod kubespray;
-mod local;
-mod losses;
-mod moving;
-mod other_namespaces;
-mod patches;
-mod plain;
-mod precautions;
+mod add_ons;
+mod checklist;
+pub(crate) mod commands;
+pub(crate) mod followed;
+mod nodes;
+mod page;
+mod platforms;
 mod progress;
-mod redacted;
-mod releases;
-mod repairs;
-mod rules;
-mod safe_blocks;
-mod soak;
-mod steps;
-pub(crate) mod stock;
-mod too_early;
-mod too_new;
-mod unseen_hosts;
-mod vendors;
-mod verify;
-pub(crate) mod waits;
-mod warnings;
-mod windows;
-pub(crate) mod world;
+pub(crate) mod support;
+mod targets;

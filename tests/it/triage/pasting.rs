@@ -8,7 +8,7 @@ use kubectl_skew::inventory::Inventory;
 use kubectl_skew::triage::{App, Effect, InitialState, ReportRequest, ViewBackend as _};
 
 use super::turns::{OLD, kubeadm, of_platform};
-use crate::runbook::clusters::{MANAGED, PROGRAMS, SELF_MANAGED};
+use crate::runbook::support::clusters::{MANAGED, PROGRAMS, SELF_MANAGED};
 use crate::support::objects::node;
 use crate::support::random::stride;
 use crate::support::view::{Engine, demo, mixed, press, seen};

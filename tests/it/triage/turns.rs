@@ -5,7 +5,7 @@ use kubectl_skew::triage::{App, Effect, InitialState, ReportRequest, ViewBackend
 use serde_json::json;
 
 use super::pools::copied;
-use crate::runbook::clusters::{self, MANAGED, SELF_MANAGED};
+use crate::runbook::support::clusters::{self, MANAGED, SELF_MANAGED};
 use crate::support::objects::{Object, control_plane, kube_proxy, list, node};
 use crate::support::view::{Engine, changed, demo, mixed, of_dump, open, press, seen};
 

@@ -1,0 +1,4 @@
+//! The clusters that these tests use.
+
+pub(crate) mod clusters;
+pub(crate) mod world;
