@@ -15,7 +15,7 @@ pub(crate) const DUMP: &str = r#"{"kind":"NodeList","apiVersion":"v1","items":[{
 
 /// `kubectl-skew` without a cluster.
 pub(crate) fn skew() -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-skew"));
+    let mut command = Command::new(crate::support::process::binary());
     command
         .env_clear()
         .env("HOME", "/nonexistent")

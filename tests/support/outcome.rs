@@ -20,11 +20,11 @@ pub(crate) struct Program {
 
 impl Program {
     pub(crate) fn skew(kubeconfig: &Kubeconfig) -> Self {
-        Self::new(Path::new(env!("CARGO_BIN_EXE_kubectl-skew"))).env("KUBECONFIG", &kubeconfig.path)
+        Self::new(Path::new(crate::support::process::binary())).env("KUBECONFIG", &kubeconfig.path)
     }
 
     pub(crate) fn skew_alone() -> Self {
-        Self::new(Path::new(env!("CARGO_BIN_EXE_kubectl-skew")))
+        Self::new(Path::new(crate::support::process::binary()))
     }
 
     /// The real kubectl 1.37 with a kubeconfig. It finds the product as its plugin.
@@ -43,7 +43,7 @@ impl Program {
     /// system's programs.
     pub(crate) fn new(path: &Path) -> Self {
         let mut command = Command::new(path);
-        let product = Path::new(env!("CARGO_BIN_EXE_kubectl-skew")).parent().unwrap();
+        let product = Path::new(crate::support::process::binary()).parent().unwrap();
         let paths = [
             &binaries("1.37"),
             product,

@@ -3,10 +3,17 @@
 use std::fmt::Display;
 use std::path::Path;
 use std::process::{Command, Stdio};
+use std::sync::LazyLock;
+
+/// The path of the binary, or of the copy that `KUBECTL_SKEW` names.
+pub(crate) fn binary() -> &'static str {
+    static COPY: LazyLock<Option<String>> = LazyLock::new(|| std::env::var("KUBECTL_SKEW").ok());
+    COPY.as_deref().unwrap_or(env!("CARGO_BIN_EXE_kubectl-skew"))
+}
 
 /// The binary, with nothing of this machine's environment that could name a cluster or a proxy.
 pub(crate) fn isolated() -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-skew"));
+    let mut command = Command::new(binary());
     command.env_clear().env("HOME", env!("CARGO_TARGET_TMPDIR"));
     // Windows opens no socket without it.
     command.envs(std::env::var_os("SystemRoot").map(|root| ("SystemRoot", root)));

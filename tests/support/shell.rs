@@ -38,7 +38,7 @@ impl Shell {
             "env PS1='$ ' bash --norc --noprofile",
         ]);
         shell.until("$");
-        shell.line(&format!("SKEW={}", env!("CARGO_BIN_EXE_kubectl-skew")));
+        shell.line(&format!("SKEW={}", crate::support::process::binary()));
         shell.line("export LC_ALL=C.UTF-8; unset NO_COLOR KUBECONFIG");
         shell.line("clear; stty -g > before; echo re''ady");
         shell.until("ready");

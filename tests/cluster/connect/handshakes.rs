@@ -96,7 +96,7 @@ fn check(row: &Row, told: &RunningServer) -> Result<(), String> {
     let setup = setup(told, folder.path());
     std::fs::write(folder.path().join("config"), setup.kubeconfig.to_string()).unwrap();
     let theirs = run(&kubectl(), &["get", "--raw", "/version"], &setup, folder.path());
-    let skew = PathBuf::from(env!("CARGO_BIN_EXE_kubectl-skew"));
+    let skew = PathBuf::from(crate::support::process::binary());
     let args = ["--target", "1.37", "--kubectl-version", "v1.37.0"];
     let ours = run(&skew, &args, &setup, folder.path());
     let they_take = theirs.status.success();
@@ -181,7 +181,7 @@ fn what_kubectl_takes_and_we_do_not_goes_through_kubectl_proxy() {
     let mut line = String::new();
     let read = BufReader::new(proxy.stdout.take().unwrap()).read_line(&mut line);
     let address = line.trim().rsplit(' ').next().unwrap_or_default().to_owned();
-    let skew = PathBuf::from(env!("CARGO_BIN_EXE_kubectl-skew"));
+    let skew = PathBuf::from(crate::support::process::binary());
     let server = format!("--server=http://{address}");
     let args = [
         "--target",

@@ -67,7 +67,7 @@ fn check(row: &Row, certificates: &Certificates) -> Result<(), String> {
     let they = world.take().filter(|_| theirs.status.success());
     let runs = || std::fs::read_to_string(folder.path().join("runs")).map_or(0, |runs| runs.lines().count());
     let their_runs = runs();
-    let skew = Path::new(env!("CARGO_BIN_EXE_kubectl-skew"));
+    let skew = Path::new(crate::support::process::binary());
     let ours = run(
         skew,
         &["--target", "1.37", "--kubectl-version", "v1.37.0"],

@@ -248,7 +248,7 @@ impl Operator {
 
     /// Runs a block and answers its calls; returns whether it succeeded.
     fn paste(&mut self, block: &str) -> bool {
-        let product = Path::new(env!("CARGO_BIN_EXE_kubectl-skew")).parent().unwrap();
+        let product = Path::new(crate::support::process::binary()).parent().unwrap();
         let real = binaries("1.37");
         let path = [
             self.directory.path(),

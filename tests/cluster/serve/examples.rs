@@ -21,7 +21,7 @@ fn run_job(file: &str, pointer: &str, kubeconfig: &Kubeconfig, target: &str) -> 
     let work = directory.path().to_str().unwrap();
     let job = shipped_field(file, pointer);
     if let Some(script) = job.as_str() {
-        symlink(env!("CARGO_BIN_EXE_kubectl-skew"), format!("{work}/kubectl-skew")).unwrap();
+        symlink(crate::support::process::binary(), format!("{work}/kubectl-skew")).unwrap();
         let secret = fs::read_to_string(&kubeconfig.path).unwrap();
         return Program::shell(&format!("cd {work} && {script}"), kubeconfig)
             .env("SKEW_TARGET", target)

@@ -80,7 +80,7 @@ fn child_that_panics() {
 }
 
 fn skew(words: &[&str], directory: &Path) -> (Option<i32>, String) {
-    let output = Command::new(env!("CARGO_BIN_EXE_kubectl-skew"))
+    let output = Command::new(crate::support::process::binary())
         .args(words)
         .current_dir(directory)
         .stdin(Stdio::null())
