@@ -14,7 +14,10 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
            either. Of etcd, only its static pods count here, including those of kOps and of self-hosted Gardener, and on k3s \
            and RKE2 the Node condition EtcdIsVoter=False, but not its version or its quorum. A pod that is replaced need not \
            run. A cloud-controller-manager's pod need not run either if it has no node or its worker is leaving, as long as \
-           another pod of that manager runs. On k0s also: the Lease of a controller is released or stale.",
+           another pod of that manager runs. On k0s also: the Lease of a controller is released or stale. \
+           That does not count for the only controller. On Cluster API and RKE2, a missing etcd pod does not count on a \
+           node that is being deleted, or on a control plane node without any pod of kube-apiserver, a controller manager \
+           or the scheduler.",
     why: "An upgrade restarts the control plane node by node, and needs the other nodes to serve meanwhile. kubeadm \
           refuses to start while a control plane node is NotReady. A static pod with a broken manifest does not fail: it \
           disappears.",

@@ -10,12 +10,16 @@ use crate::platforms::DrainDestinations;
 
 pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node/cordoned",
-    what: "Cordons leave pods nowhere to run: every worker is cordoned; or a step drains a node whose pods fit only on \
-           cordoned workers; or a cordoned Linux worker without a taint gets no step, and no schedulable node can run its \
-           pods. A node cannot run another's pods if it is NotReady or leaving, if only one of them runs Windows, or if it \
-           has a NoSchedule or NoExecute taint that the other lacks. A k3s or RKE2 server counts as a worker, unless it has \
-           the taint of its role or CriticalAddonsOnly. Any other control plane node can run pods if it has neither that \
-           taint nor a cordon, and the input shows its taints. A PreferNoSchedule taint does not count.",
+    what: "Cordons leave pods nowhere to run, in one of three ways. Every worker is cordoned. Or you drain a node yourself, and \
+           its pods fit only on cordoned workers. Or a Linux worker without a taint is cordoned, and no other node can run its \
+           pods; this leaves out workers that are excluded, leaving or, without --verify, upgraded by a step. A node cannot run \
+           another's pods if it is cordoned, NotReady, leaving, virtual or on Fargate, if only one of the two runs Windows, or \
+           if it has a NoSchedule or NoExecute taint that the other lacks, apart from node.kubernetes.io/*. A server of k3s, \
+           RKE2 or MicroK8s counts as a worker, unless it has the taint of its role or CriticalAddonsOnly. Any other control \
+           plane node can run pods if it has neither that taint nor a cordon. A PreferNoSchedule taint does not count. A dump \
+           may have been trimmed, so such a node counts only if the input is known to include taints. That is so if its Node \
+           has both metadata.uid and spec. It is also so if any node has a NoSchedule or NoExecute taint, and no node was read \
+           from a table.",
     why: "A cordoned node takes no new pods. Evicted pods then stay pending, and a drain that a PodDisruptionBudget blocks \
           does not finish. An interrupted drain leaves such a cordon behind.",
     remedy: "Uncordon these nodes, unless they were cordoned for another reason; in that case add a worker.",

@@ -10,7 +10,8 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node/kube-proxy",
     what: "A kube-proxy on a Ready node is in a crash loop, or cannot pull its image. With --verify also one that \
            is starting, is not ready, or has ended without a replacement, and a Ready node that version-skew/kube-proxy-missing \
-           names, unless it has the label of a migration to Cilium. One on a leaving worker is not reported.",
+           names, unless it has the label of a migration to Cilium. One on a leaving worker is not reported. \
+           An init container that fails in these ways counts too.",
     why: "Its node stays Ready, but no longer follows the changes of Services. A DaemonSet counts the pod as \
           unavailable, and a wait for it does not end.",
     remedy: "Find the cause in its log or its events. Repair it first, unless the first step of the plan is the repair. \

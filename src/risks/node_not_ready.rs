@@ -17,7 +17,9 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
     what: "A node is NotReady, and a step upgrades it in place, updates a kube-proxy DaemonSet with a pod on it, or waits \
            for its pool without replacing it. Also reported if such an update is under way, if an upgrade that included \
            the node is done, with --verify, if no node is Ready, and before a control plane step of OKE, which refuses it. \
-           A worker that is being removed, or that AKS has deallocated, is reported only where it stops a step.",
+           A worker that is being removed, or that AKS has deallocated, is reported only where it stops a step. \
+           A deallocated node has the taint node.cloudprovider.kubernetes.io/shutdown and Ready=Unknown. One with \
+           Ready=False still runs, and must recover.",
     why: "The pods of such a node cannot end, so its drain does not finish. A DaemonSet counts its pod there as \
           unavailable, and by default updates no other pod while one is unavailable. A wait for a pool needs its nodes \
           to be Ready.",
