@@ -83,3 +83,11 @@ fn stop_names_a_waiver_that_has_expired() {
     stop(&dump, &format!("-t 1.36 --accept {waiver}")).has("ended on 2020-01-01");
     Page(dump.run("-t 1.36 --preflight").stdout).lacks("ended on");
 }
+
+#[test]
+fn a_node_that_the_plan_upgrades_only_later_is_not_to_be_upgraded_now() {
+    let ran = crate::cli::command::mixed(["-t", "next", "--preflight"]);
+    Page(ran.stdout)
+        .has("Only the upgrade or a later step fixes this")
+        .lacks("these nodes now");
+}

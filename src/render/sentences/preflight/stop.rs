@@ -12,7 +12,7 @@ use crate::render::sentences::plan::where_lagging_nodes_are_left;
 use crate::render::sentences::{
     self, PoolsOfNodes, brief_missing_data_reason, n_more_phrase, names, numbers_as_ranges, risk,
 };
-use crate::report::{FindingRow, Judgement, Mode, NodeRow, Stop, StopCause, WayOn};
+use crate::report::{self, FindingRow, Judgement, Mode, NodeRow, Stop, StopCause, WayOn};
 use crate::risks::{Evidence, PreflightStop, Risk, Unchecked};
 use crate::typed_words::shell_word;
 
@@ -148,7 +148,16 @@ impl StopWriter<'_> {
             }
             StopCause::Findings(findings) => {
                 self.cause(stop, &self.title_with_nodes(findings));
-                self.fix(sentences::remedy(findings[0].rule, &findings[0].evidence));
+                let FindingRow {
+                    rule,
+                    evidence,
+                    steps,
+                    ..
+                } = findings[0];
+                // The general fix says to upgrade now, which the plan cannot do yet.
+                if steps.is_empty() || !matches!(evidence, report::Evidence::Behind(_)) {
+                    self.fix(sentences::remedy(rule, evidence));
+                }
             }
             StopCause::MissingData(gaps) => {
                 for gap in gaps.iter().take(DESCRIBED) {
