@@ -99,7 +99,7 @@ fn the_commands_of_the_page_lead_to_a_ready_resource_and_a_gate_that_answers() {
     );
     let metrics = running["kubectl-skew-gate"].probe("/metrics");
     assert!(
-        metrics.text().contains("judgements_total{verdict=\"ready\"} 2\n"),
+        metrics.text().contains("judgements_total{verdict=\"ready\"} 3\n"),
         "{}",
         metrics.text()
     );

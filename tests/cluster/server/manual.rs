@@ -18,6 +18,7 @@ const ELSEWHERE: [&str; 2] = ["server.md", "install.md"];
 const SURROUNDINGS: &str = r#"
 cd
 [ -e fleet ] || { cp -r "$SAVED" fleet && tar -czf must-gather.tar.gz fleet/today.yaml; }
+printf '#!/bin/sh\n' >upgrade.sh && chmod +x upgrade.sh
 terraform() { echo '{"resource_changes": [{"type": "aws_eks_cluster", "change": {"after": {"version": "1.36"}}}]}'; }
 set -o pipefail
 "#;

@@ -128,7 +128,7 @@ fn stop_names_its_cause_and_what_to_do() {
         (
             cluster(0, "v1.32.1"),
             "1.36",
-            "upgrade pool gpu",
+            "upgrade node gpu-1",
             "Do step 1 of the runbook",
         ),
         (cluster(0, RUNS), "1.37", "1.36 must come first", "--target 1.36"),

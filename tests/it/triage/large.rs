@@ -134,7 +134,7 @@ fn after_a_what_if_y_copies_the_command_that_makes_it_true_and_no_other() {
         "{before}"
     );
     press(&mut app, &["w", "Enter"]);
-    y_stops(LATER, &mut app);
+    y_stops("step 1 without what-ifs comes first", &mut app);
     assert_eq!(copied(press(&mut app, &["y"])), before);
     line(&seen(&mut app, SMALL), "--nodegroup-name web");
     for (keys, refusal) in [

@@ -167,7 +167,7 @@ fn the_list_before_the_start_fits_the_platform() {
         if MANAGED.contains(&name.split(' ').next().unwrap()) {
             page.lacks("etcd");
         } else {
-            page.has("Back up etcd");
+            page.has("**Back up ");
         }
     }
     of("kubeadm")

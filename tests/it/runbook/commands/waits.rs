@@ -119,7 +119,7 @@ fn follow(start: &Cluster, words: &str, renames: bool) {
     let (mut cluster, mut done) = (start.clone(), Vec::new());
     assert!(!page.steps().is_empty(), "{}", page.0);
     for (step, printed) in plan["steps"].as_array().unwrap().iter().zip(page.steps()) {
-        let [_, waits] = waits(&printed);
+        let [_, mut waits] = waits(&printed);
         assert!(!waits.is_empty(), "{}", printed.0);
         assert!(
             gates(&printed)
@@ -128,11 +128,16 @@ fn follow(start: &Cluster, words: &str, renames: bool) {
             "{}",
             page.0
         );
+        // The other guards are for a host that this step upgrades first.
+        let (for_earlier_steps, for_this_step): (Vec<_>, Vec<_>) = guards(&printed)
+            .into_iter()
+            .partition(|guard| guard.iter().any(|it| it.starts_with("kube-apiserver=")));
         assert!(
-            guards(&printed).iter().all(|guard| holds(&cluster, guard)),
+            for_earlier_steps.iter().all(|guard| holds(&cluster, guard)),
             "{}",
             page.0
         );
+        waits.extend(for_this_step);
         for wait in &waits {
             assert!(
                 !holds(&cluster, wait),

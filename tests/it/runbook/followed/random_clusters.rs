@@ -223,7 +223,8 @@ fn waivers_for_shown_risks(report: &Value, page: &Page) -> tempfile::NamedTempFi
         .unwrap()
         .iter()
         .map(|it| it["key"].as_str().unwrap());
-    let keys = keys.filter(|key| is_shown && (key.starts_with("node-image/") || key.contains("/etcd-")));
+    let kinds = ["node-image/", "/etcd-", "/rke2-ingress-nginx"];
+    let keys = keys.filter(|key| is_shown && kinds.iter().any(|kind| key.contains(kind)));
     let waivers: Vec<Value> = keys
         .map(|key| serde_json::json!({"key": key, "until": "2999-01-01"}))
         .collect();

@@ -359,7 +359,7 @@ fn the_repair_and_the_way_out_stand_above_the_block_of_a_dead_host() {
     hosts(1, &[]).runbook(FINISH).lacks("permanently lost");
 }
 
-const REFUSES: &str = "kubeadm refuses";
+const REFUSES: &str = "kubeadm refuses this `apply`";
 
 const REPAIR: &str = "--target 1.34 --allow-reached";
 
@@ -391,7 +391,7 @@ fn an_apply_that_comes_before_the_step_of_too_old_a_kubelet_says_that_it_is_refu
         with_old_worker("v1.29.3", OLD).runbook("--target 1.35"),
         with_old_worker("v1.30.3", OLD).runbook(REPAIR),
     ] {
-        page.has("sudo kubeadm upgrade apply").lacks(REFUSES);
+        page.has("sudo kubeadm upgrade apply").lacks("kubeadm refuses");
     }
 }
 

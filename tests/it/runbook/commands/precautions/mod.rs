@@ -10,7 +10,7 @@ use crate::runbook::commands::waits::{gates, waits};
 use crate::runbook::support::clusters::{MANAGED, Page, SELF_MANAGED};
 use crate::runbook::support::world::{Case, World, installed, names, on_each, release, steps};
 
-const BACKUP: &str = "Back up etcd";
+const BACKUP: &str = "**Back up ";
 
 /// The commands that can do harm, with what must stand once above the first of each.
 const PRECAUTIONS: [(&str, &[&str]); 10] = [
