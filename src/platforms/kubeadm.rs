@@ -248,7 +248,7 @@ pub(crate) const REFUSES_WORKERS: &str = "# kubeadm refuses this `apply` while a
 
 pub(crate) const REFUSES_SERVERS: &str = "# kubeadm refuses this `apply` while a control plane node's kubelet is older than {oldest}: {servers}. First drain each, upgrade its kubelet and uncordon it, one node at a time. Then print the runbook again.";
 
-pub(crate) const REFUSES_UNPLANNED: &str = "# kubeadm reads the kubelet version of every Node, even a virtual one. It refuses this `apply` while one is older than {oldest} or cannot be parsed: {unplanned}. Correct or remove these Nodes first, and then print the runbook again.";
+pub(crate) const REFUSES_UNPLANNED: &str = "# kubeadm reads the kubelet version of every Node, even a virtual one. It refuses this `apply` while one is older than {oldest} or cannot be parsed: {unplanned}. First correct these Nodes, or remove them, but never one of the control plane. Then print the runbook again.";
 
 pub(crate) const NEEDS_FORCE: &str = "# Add `--force` to `kubeadm upgrade apply` below: a waiver accepts that kubeadm refuses the kubelet version of {forced}. That flag also overrides kubeadm's other version checks that can be skipped.";
 

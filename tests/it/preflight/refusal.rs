@@ -48,6 +48,23 @@ fn every_node_counts_as_it_is_today_and_the_printed_waiver_leads_to_force() {
 }
 
 #[test]
+fn only_a_refused_worker_may_be_removed() {
+    let old = || node("old", "v1.32.1");
+    let host = old().label("node-role.kubernetes.io/control-plane", "");
+    for (other, fix) in [
+        (old(), "Upgrade or remove these Nodes"),
+        (host, "Upgrade these Nodes"),
+    ] {
+        Page(
+            with(other)
+                .run(&format!("{ASK} --exclude node/old --preflight"))
+                .stdout,
+        )
+        .has(fix);
+    }
+}
+
+#[test]
 fn a_node_that_kubeadm_accepts_does_not_stop_it() {
     for (other, flags) in [
         (node("old", "v1.33.1"), "--exclude node/old"),

@@ -133,10 +133,19 @@ impl StopWriter<'_> {
                     refusal_text(own)
                 };
                 self.cause(stop, &what);
+                let has_server = stop.nodes.iter().any(|it| self.report.servers.contains(*it));
+                let fix = if has_server {
+                    "Upgrade"
+                } else {
+                    "Upgrade or remove"
+                };
                 self.text(match flags_to_plan_refused_kubelets(self.report) {
-                    Some(flags) => format!("Upgrade these nodes before the patch. To plan that: {flags} -o runbook"),
-                    None => "Upgrade or remove these Nodes first. kubeadm reads them all, even an excluded or virtual one."
-                        .to_owned(),
+                    Some(flags) => {
+                        format!("Upgrade these nodes before the patch. To plan that: {flags} -o runbook")
+                    }
+                    None => format!(
+                        "{fix} these Nodes first. kubeadm reads them all, even an excluded or virtual one."
+                    ),
                 });
             }
             StopCause::EarlierSteps { steps, findings } => self.write_earlier_steps(stop, steps, findings),
