@@ -26,7 +26,7 @@ components:
           type: string
         type: array
     check-drains:
-      description: "Look for PodDisruptionBudgets that would block a planned drain [default: for a runbook]"
+      description: "Look for PodDisruptionBudgets that would block a planned drain [default: for a runbook, and for the plugin with a target or -i, unless --fail-on-risk, --verify, -w or --until is given]"
       in: query
       name: check-drains
       schema:

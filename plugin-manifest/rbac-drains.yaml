@@ -1,4 +1,4 @@
-# Additional permissions for --check-drains and -o runbook; apply rbac.yaml first. Listing pods in every namespace shows
+# Additional permissions for the check of drains; apply rbac.yaml first. Listing pods in every namespace shows
 # their whole specs, environment variables included, so these permissions are not in rbac.yaml.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

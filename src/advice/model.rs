@@ -4,7 +4,7 @@ use super::shell;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Command, Plan, Reason, StepPool};
 use crate::platforms::EtcdUpgrade;
-use crate::platforms::{KeptByUpgrade, TaskPurpose, Tested, WayBack};
+use crate::platforms::{KeptByUpgrade, NodeUpgrader, TaskPurpose, Tested, WayBack};
 
 /// How to carry out a plan on one cluster. Without steps it has only the tasks for cordoned hosts and the closing check.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,6 +30,7 @@ pub struct Advice {
     pub(crate) older_proxies: bool,
     /// Whether a kube-proxy is still older than the target at the end, and upgrading its node would not update it.
     pub(crate) older_workload: bool,
+    pub(crate) next_blockers: Option<NextBlockers>,
     /// How many nodes of older minors get their steps only in the next runbook, after the control plane has the patch that
     /// `--target` names.
     pub(crate) postponed: usize,
@@ -150,11 +151,8 @@ pub struct StepAdvice {
     pub(crate) may_be_final: bool,
     /// Whether the step upgrades the control plane of a platform of which it is not known if it offers a rollback.
     pub(crate) lacks_terms: bool,
-    /// Whether nodes may follow this upgrade of the control plane by themselves, as those of Karpenter do.
-    pub(crate) may_be_followed: bool,
-    /// How many nodes may upgrade themselves after this control plane upgrade, without those whose upgrade to this minor
-    /// the runbook's totals already include.
-    pub(crate) may_follow: usize,
+    /// The nodes that may follow this upgrade of the control plane by themselves, as those of Karpenter do.
+    pub(crate) may_follow: Vec<PossibleFollowers>,
     /// How many nodes the platform replaces in this step, without those whose upgrade the runbook's totals already include.
     pub(crate) replaced_by_platform: usize,
     /// How many more nodes the step's commands may replace, because they act on whole pools.
@@ -172,6 +170,24 @@ pub struct StepAdvice {
     pub(super) patch: Option<PatchRange>,
     pub(super) tasks: Vec<Task>,
     pub(super) recovery: Vec<String>,
+}
+
+/// The nodes that one tool may upgrade by itself after a control plane upgrade.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct PossibleFollowers {
+    pub(crate) tool: &'static NodeUpgrader,
+    pub(crate) nodes: usize,
+    /// Whether the runbook's totals already include the upgrade of each of them to this minor.
+    pub(crate) are_counted: bool,
+}
+
+/// What is at the limit of the policy after the plan, and so blocks the minor after its end.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NextBlockers {
+    pub(crate) minor: Minor,
+    pub(crate) nodes: Vec<String>,
+    /// Whether a kube-proxy blocks it that an upgrade of its node would not update.
+    pub(crate) has_kube_proxy: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,9 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::ClusterAccess;
-use super::cluster::SimulatedCluster;
+use super::cluster::{SimulatedCluster, split_by_key};
 use super::deadline::StepDeadlines;
-use super::model::{Advice, MovedNode, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
+use super::model::{
+    Advice, MovedNode, NextBlockers, Part, PoolMove, PossibleFollowers, Replaced, StepAdvice, Subject, Task,
+};
 use super::preflight::Preflight;
 use super::request::RunbookRequest;
 use super::script::RunbookWriter;
@@ -14,6 +16,7 @@ use super::{
     nodes, quorum, talos,
 };
 use crate::inventory::component::Component;
+use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Instance, Inventory, selector};
 use crate::lists::sort_distinct;
 use crate::plan::steps::{Direction, GoingBack, Plan, Reason, Step, StepKind};
@@ -98,8 +101,13 @@ pub(crate) fn build_runbook_advice(
                     && cluster.node_has_not_reached(node, step.to)
             };
             let following: Vec<usize> = cluster.non_virtual_nodes().filter(may_follow).collect();
-            advice.may_be_followed = !following.is_empty();
-            advice.may_follow = cluster.add_to_totals_and_count_new_upgrades(&following, step.to);
+            for own in split_by_key(&following, |node| cluster.upgrader(node)) {
+                advice.may_follow.push(PossibleFollowers {
+                    tool: cluster.upgrader(own[0]),
+                    nodes: own.len(),
+                    are_counted: cluster.add_to_totals_and_count_new_upgrades(&own, step.to) == 0,
+                });
+            }
         }
         if let Some(way) = refusal {
             let text = format!(
@@ -153,6 +161,7 @@ pub(crate) fn build_runbook_advice(
             .iter()
             .any(|&node| cluster.upgrader(node).follows == FollowsControlPlane::Maybe)
             || plan.steps.iter().zip(&steps).any(takes_pool),
+        next_blockers: blockers_of_next_minor(&cluster, policy, &older),
         platform: cluster.platform.known_title(),
         postponed: closing::count_nodes_left_for_next_runbook(&cluster, request, plan),
         has_cordoned_host: !cordoned::cordoned_nodes_to_uncordon(&cluster).is_empty(),
@@ -402,4 +411,38 @@ fn nodes_left_behind(cluster: &SimulatedCluster<'_>, plan: &Plan) -> Vec<usize> 
         });
     }
     nodes
+}
+
+/// What blocks the next minor on these nodes that an upgrade leaves behind. `cluster` shows the end of the plan. A node that
+/// follows the control plane by itself, or may do so, is left out.
+fn blockers_of_next_minor(
+    cluster: &SimulatedCluster<'_>,
+    policy: &Policy,
+    older: &[usize],
+) -> Option<NextBlockers> {
+    let minor = cluster.platform.next_offered_minor(cluster.control_plane);
+    let blocks =
+        |component, own: Option<Minor>| own.is_some_and(|own| policy.is_behind(component, own, minor));
+    let (mut nodes, mut has_kube_proxy) = (Vec::new(), false);
+    for &node in older.iter().filter(|_| cluster.direction == Direction::Up) {
+        let proxy_blocks = blocks(Component::KubeProxy, cluster.kube_proxy_minor_on(node));
+        let is_of_node = cluster.kube_proxy_changes_with_pool(node)
+            || (cluster.kube_proxies_after_planned_steps(node)).all(|(workload, _)| workload.is_none());
+        has_kube_proxy |= proxy_blocks && !is_of_node;
+        let stays = matches!(
+            cluster.upgrader(node).follows,
+            FollowsControlPlane::Never | FollowsControlPlane::IfLevel
+        );
+        if stays
+            && (proxy_blocks && is_of_node
+                || blocks(Component::Kubelet, cluster.node_minor_after_steps(node)))
+        {
+            nodes.push(cluster.node(node).name.clone());
+        }
+    }
+    (has_kube_proxy || !nodes.is_empty()).then_some(NextBlockers {
+        minor,
+        nodes,
+        has_kube_proxy,
+    })
 }

@@ -8,6 +8,7 @@ use super::flags::{CommandLine, group};
 use super::message::Failure;
 use super::{output, request, sources, usage};
 use crate::ci_commands::{CiCommandEscapes, escape_ci_runner_commands};
+use crate::inventory::extras::BudgetReading;
 use crate::policy::rules;
 use crate::policy::waivers::STEP_REFUSED;
 use crate::typed_words::correction_for_typo;
@@ -58,7 +59,7 @@ pub(super) fn run_explain_command(
                 let mut reading = request::snapshot_request_from_flags(flags, matches, false)?;
                 let mut options = request::options_from_flags(flags)?;
                 if matches!(subject, ExplainedItem::Risk(check) if check.is_about_drains()) {
-                    (reading.scope.check_drains, options.check_drains) = (true, true);
+                    (reading.scope.budgets, options.check_drains) = (BudgetReading::Whole, true);
                 }
                 let snapshot = match sources::read_cluster(&reading) {
                     Ok(snapshot) => snapshot,

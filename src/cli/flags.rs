@@ -165,7 +165,7 @@ pub(super) struct ReadingFlags {
     /// The node label that names the pool, if none is detected
     #[arg(long, global = true, value_name = "KEY", value_parser = values::label_key_parser())]
     pub(super) pool_label: Option<String>,
-    /// Look for PodDisruptionBudgets that would block a planned drain [default: for a runbook]
+    /// Look for PodDisruptionBudgets that would block a planned drain [default: for a runbook, and for the plugin with a target or -i, unless --fail-on-risk, --verify, -w or --until is given]
     #[arg(long, global = true, optional_boolean_flag())]
     pub(super) check_drains: Option<bool>,
     /// The version of kubectl, instead of detecting it

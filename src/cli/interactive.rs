@@ -82,7 +82,7 @@ pub(super) fn run_interactive_view(
         run_view_of_cluster_list(flags, matches, &options, &showing)?
     } else {
         run_view_of_one_cluster(
-            &request::snapshot_request_from_flags(flags, matches, is_demo)?,
+            &request::snapshot_request_for_report(flags, matches, is_demo)?,
             &options,
             &showing,
         )?

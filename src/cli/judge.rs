@@ -46,7 +46,7 @@ pub(super) fn judge_and_report(
     if flags.fleet.selects_many_clusters() {
         return fleet::judge_and_report_clusters(flags, matches);
     }
-    let mut reading = request::snapshot_request_from_flags(flags, matches, is_demo)?;
+    let mut reading = request::snapshot_request_for_report(flags, matches, is_demo)?;
     let options = request::options_from_flags(flags)?;
     let showing = request::output_settings_from_flags(flags);
     showing.reject_colliding_output_files()?;

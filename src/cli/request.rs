@@ -20,6 +20,7 @@ use crate::collect::connect::{ConnectOptions, SharedRunState};
 use crate::collect::dump::Input;
 use crate::collect::small_file;
 use crate::hints::{Choice, TypedChoices};
+use crate::inventory::extras::BudgetReading;
 use crate::inventory::selector::{NodeSelector, Selector};
 use crate::inventory::version::Minor;
 use crate::judge::{Options, ReadScope, SnapshotOrigin, SnapshotRequest, today};
@@ -58,6 +59,23 @@ pub(super) fn snapshot_request_from_flags(
     })
 }
 
+/// The same for a run that shows a report or the full screen. With a plan in view, it reads the disruption budgets without
+/// being asked, unless their risks would decide its exit code, or it watches the cluster.
+pub(super) fn snapshot_request_for_report(
+    flags: &CommandLine,
+    matches: &ArgMatches,
+    is_demo: bool,
+) -> Result<SnapshotRequest, Failure> {
+    let mut request = snapshot_request_from_flags(flags, matches, is_demo)?;
+    let (gate, output) = (&flags.gate, &flags.output);
+    let shows_plan = flags.target.target.is_some() || flags.target.rollback || output.interactive;
+    let is_unfit = gate.fail_on_risk || gate.verify || output.watch || output.until.is_some();
+    if shows_plan && !is_unfit && flags.reading.check_drains.is_none() && !writes_runbook(flags) {
+        request.scope.budgets = BudgetReading::BestEffort;
+    }
+    Ok(request)
+}
+
 fn read_scope_from_flags(flags: &CommandLine) -> ReadScope {
     let excluded = flags.what_if.exclude.iter().flat_map(NodeSelector::label_keys);
     let assumed = flags.what_if.assume.iter().map(|assumption| &assumption.selector);
@@ -71,10 +89,9 @@ fn read_scope_from_flags(flags: &CommandLine) -> ReadScope {
         server_version: flags.reading.server_version.clone(),
         kubectl_version: flags.reading.kubectl_version.clone(),
         pool_label: flags.reading.pool_label.clone(),
-        check_drains: flags
-            .reading
-            .check_drains
-            .unwrap_or_else(|| writes_runbook(flags)),
+        budgets: (flags.reading.check_drains)
+            .unwrap_or_else(|| writes_runbook(flags))
+            .into(),
         cap: ObjectCountCap::for_memory_in_mebibytes(flags.dumps.max_memory),
     }
 }

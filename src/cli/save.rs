@@ -49,7 +49,7 @@ pub(super) fn save_cluster_dump(
     output::remove_temporary_files_on_signal();
     let (observed, masker, captured_at) = match sources::read_cluster(&reading) {
         Ok(snapshot) => {
-            sources::warn_of_unchecked_drains(&snapshot, reading.scope.check_drains, "");
+            sources::warn_of_unchecked_drains(&snapshot, flags.reading.check_drains == Some(true), "");
             let captured_at = snapshot.source.captured_at.and_then(|time| time.parse().ok());
             (snapshot.observed, snapshot.masker, captured_at)
         }

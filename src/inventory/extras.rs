@@ -15,6 +15,9 @@ pub struct Extras {
     /// can be drained.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) budgets: Option<Vec<Budget>>,
+    /// Whether [`BudgetReading::BestEffort`] has left some budgets or their pods unread. `save` never reads in that way.
+    #[serde(skip)]
+    pub(crate) has_unread_budgets: bool,
     /// How many PodDisruptionBudgets that allow no disruption were not matched with their pods. It is above zero only in
     /// a file that an earlier release of this program saved.
     pub(crate) unfollowed_budgets: usize,
@@ -27,6 +30,22 @@ pub struct Extras {
     /// Whether any node comes from a row of a table, such as that of `kubectl get nodes`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) has_table_rows: bool,
+}
+
+/// Whether the PodDisruptionBudgets of a live cluster are read.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum BudgetReading {
+    #[default]
+    Off,
+    /// Nobody has asked for them, so the read has limits, and its failure is neither reported nor repeated.
+    BestEffort,
+    Whole,
+}
+
+impl From<bool> for BudgetReading {
+    fn from(is_asked: bool) -> Self {
+        if is_asked { Self::Whole } else { Self::Off }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -7,7 +7,7 @@ use super::error::Error;
 use super::options::{Options, ReadScope};
 use super::snapshot::{Snapshot, SnapshotFailure, SnapshotOrigin, SnapshotRequest};
 use crate::collect::connect::{ConnectError, ConnectErrorKind, ConnectOptions, Connection, Console};
-use crate::collect::live::{self, ClusterFollower, ClusterReadRequest, LiveSource};
+use crate::collect::live::{self, ClusterFollower, ClusterReadRequest, LastBudgetRead, LiveSource};
 use crate::collect::masking::SecretMasker;
 use crate::collect::update::Update;
 use crate::inventory::component::Component;
@@ -96,7 +96,8 @@ fn live_request_for_scope(chunk_size: Option<u32>, scope: &ReadScope) -> Cluster
         wanted: scope.labels_to_keep(),
         kubectl_version: scope.kubectl_version.clone(),
         server_version: scope.server_version.clone(),
-        check_drains: scope.check_drains,
+        budgets: scope.budgets,
+        last_budget_read: LastBudgetRead::default(),
     }
 }
 

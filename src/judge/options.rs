@@ -9,6 +9,7 @@ use crate::collect::cap::ObjectCountCap;
 use crate::hints::TypedChoices;
 use crate::inventory::Inventory;
 use crate::inventory::assumption::{self, Assumption};
+use crate::inventory::extras::BudgetReading;
 use crate::inventory::labels::WantedMetadataKeys;
 use crate::inventory::selector::NodeSelector;
 use crate::plan::PlanOptions;
@@ -63,7 +64,7 @@ pub(crate) struct ReadScope {
     pub(crate) server_version: Option<String>,
     pub(crate) kubectl_version: Option<String>,
     pub(crate) pool_label: Option<String>,
-    pub(crate) check_drains: bool,
+    pub(crate) budgets: BudgetReading,
     pub(crate) cap: ObjectCountCap,
 }
 
@@ -141,7 +142,7 @@ impl Options {
     /// Reads the disruption budgets of a live cluster, to find those that would stop a drain.
     #[must_use]
     pub fn check_drains(mut self, check: bool) -> Self {
-        (self.check_drains, self.scope.check_drains) = (check, check);
+        (self.check_drains, self.scope.budgets) = (check, check.into());
         self
     }
 

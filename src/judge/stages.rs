@@ -140,9 +140,10 @@ impl ClusterToJudge {
         unchecked.retain(|it| options.check_drains || drains || !it.is_about_drains());
         let is_strict = options.fail_on_risk && !options.question.allow_incomplete;
         let lacks_drain_check = drains
-            && risks::reasons_drain_check_is_incomplete(&inventory.extras)
-                .next()
-                .is_some();
+            && (inventory.extras.has_unread_budgets
+                || risks::reasons_drain_check_is_incomplete(&inventory.extras)
+                    .next()
+                    .is_some());
 
         let (has_table_rows, lacks_operators) = (inventory.extras.has_table_rows, inventory.lacks_operators);
         let is_lockstep_usual = crate::platforms::upgrade_behaviour(&inventory).is_lockstep_usual();

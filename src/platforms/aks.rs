@@ -67,8 +67,10 @@ pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     ],
     picks_image: true,
     image_ends: IMAGE_ENDS,
+    // The refusal: https://learn.microsoft.com/troubleshoot/azure/azure-kubernetes/error-codes/unsatisfiablepdb-error
     blocked_drain_hint: Some(SourcedHint {
-        text: "By default an upgrade on AKS fails after 30 minutes.",
+        text: "AKS refuses an upgrade at once if any PDB has maxUnavailable: 0. Otherwise a blocked drain by default fails \
+               it after 30 minutes.",
         source: Source {
             url: "https://learn.microsoft.com/azure/aks/upgrade-aks-node-pools-rolling",
             date: "2026-12-26",

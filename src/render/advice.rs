@@ -139,7 +139,7 @@ pub(crate) fn rollback_cost_phrase(step: &Step, advice: &StepAdvice) -> Option<S
         count_with_noun(updates, "kube-proxy downgrade"),
     );
     let cost = match (nodes, updates) {
-        (0, 0) if advice.may_be_followed => {
+        (0, 0) if !advice.may_follow.is_empty() => {
             ", but nodes that were replaced since must go back first".to_owned()
         }
         (_, 0)

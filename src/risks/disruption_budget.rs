@@ -10,13 +10,15 @@ use crate::platforms;
 pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "drain/disruption-budget",
     what: "A pod on a node that the plan drains has a PodDisruptionBudget (PDB) that allows no disruption, or has two \
-           PDBs. Checked with --check-drains and for -o runbook, on a live cluster or in a file from save --check-drains. \
+           PDBs. Checked on a live cluster, and in a file from save --check-drains. A live run with --fail-on-risk, --verify, \
+           -w or --until needs --check-drains for that, unless it writes a runbook. \
            talosctl upgrade-k8s and a patch on Gardener drain nothing, and OpenShift with a single control plane node \
            drains no Linux node.",
     why: "The API server refuses to evict the pod. kubectl drain then waits until the PDB allows a disruption, and \
           fails on a pod with two PDBs. A platform's own upgrade may override the PDB: GKE deletes the pod after 60 \
           minutes and DOKS after 15, and k0sctl by default upgrades the worker undrained after 5. An EKS node group update \
-          fails after 15 minutes, and an AKS upgrade by default after 30.",
+          fails after 15 minutes, and an AKS upgrade by default after 30. AKS refuses an upgrade at once if any PDB of the \
+          cluster has maxUnavailable: 0.",
     remedy: "Add replicas or repair the pods that are not ready, and give each pod one PDB. If Kubernetes \
              cannot count some pods, as those of a Job, give the PDB a selector that leaves them out, delete the finished \
              ones, or set minAvailable as a whole number. Longhorn and \

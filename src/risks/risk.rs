@@ -26,7 +26,7 @@ pub(crate) struct RiskCheck {
 }
 
 impl RiskCheck {
-    /// Whether this check needs `--check-drains`.
+    /// Whether this check needs the disruption budgets.
     pub(crate) fn is_about_drains(&self) -> bool {
         self.key == super::disruption_budget::CHECK.key
     }

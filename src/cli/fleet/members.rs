@@ -49,7 +49,7 @@ pub(in crate::cli) fn fleet_clusters_from_flags(
             "--best-effort is for a single cluster; for many use --fail-on never".to_owned(),
         ));
     }
-    let reading = request::snapshot_request_from_flags(flags, matches, false)?;
+    let reading = request::snapshot_request_for_report(flags, matches, false)?;
     let wants_contexts = flags.fleet.all_contexts || !flags.fleet.contexts.is_empty();
     match (&reading.origin, wants_contexts) {
         (SnapshotOrigin::Files(_), true) => Err(usage_error(

@@ -1,8 +1,11 @@
 //! The disruption budgets that would make the Eviction API refuse a pod, and the nodes of those pods. The conditions are
 //! those of <https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/pod/storage/eviction.go>.
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
 
 use futures_util::stream::{StreamExt, iter};
 use k8s_openapi::api::core::v1::{Pod, PodCondition};
@@ -15,12 +18,19 @@ use kube::{Client, ResourceExt};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
+use super::budget_selectors::selectors_of_pods_that_budgets_can_hold;
 use super::reader::{ClusterReader, SMALL_PAGE};
+use super::request::RequestSender;
 use crate::collect::connect::request_error::RequestError;
-use crate::inventory::extras::{Budget, BudgetOperator, ExtraList, Extras};
+use crate::inventory::extras::{Budget, BudgetOperator, BudgetReading, ExtraList, Extras};
 use crate::inventory::labels::MIRROR;
 
-/// The pods of this many namespaces are listed at once.
+/// A best-effort read gives up after this time, or after this many lists, that of the budgets included.
+const BEST_EFFORT_TIME: Duration = Duration::from_secs(5);
+const BEST_EFFORT_LISTS: usize = 200;
+/// While a cluster is followed, the result of a best-effort read serves for this time.
+const BEST_EFFORT_LIFETIME: Duration = Duration::from_secs(60);
+/// This many lists of pods are read at once.
 const AT_ONCE: usize = 4;
 /// The field selector for the pods that budgets protect. Pods in other phases are evicted whatever their budgets say.
 const PROTECTED_PHASES: &str = "status.phase!=Pending,status.phase!=Succeeded,status.phase!=Failed";
@@ -48,90 +58,182 @@ struct ListedBudget {
     if_exhausted: Option<PodDisruptionBudget>,
 }
 
-impl ClusterReader<'_> {
-    pub(super) async fn add_disruption_budgets(&self, extras: &mut Extras) {
-        let client = self.client_for_typed_kube_api();
-        let mut namespaces: BTreeMap<String, Vec<ListedBudget>> = BTreeMap::new();
-        let keep = |mut budget: PodDisruptionBudget| {
-            budget.metadata.managed_fields = None;
-            if let Some(selector) = pod_selector(&budget) {
-                let own = namespaces
-                    .entry(budget.namespace().unwrap_or_default())
-                    .or_default();
-                own.push(ListedBudget {
-                    name: budget.name_any(),
-                    selector,
-                    if_exhausted: allows_no_disruption(&budget).then_some(budget),
-                });
-            }
-        };
-        let listed = self
-            .for_each_listed_object(&Api::all(client.clone()), ListParams::default(), keep)
-            .await;
-        extras
-            .failed
-            .extend(listed.err().map(|fault| (ExtraList::Budgets, (&fault).into())));
-        namespaces
-            .retain(|_, budgets| budgets.len() > 1 || budgets.iter().any(|it| it.if_exhausted.is_some()));
+/// The last best-effort read of a cluster's budgets, with the time at which it ended.
+#[derive(Clone, Debug, Default)]
+pub struct LastBudgetRead(Arc<Mutex<Option<(Instant, Extras)>>>);
 
-        let followed = iter(&namespaces)
-            .map(|(namespace, budgets)| self.budgets_blocking_eviction(&client, namespace, budgets));
-        let found: Vec<_> = followed.buffered(AT_ONCE).collect().await;
-        let fault = found.iter().find_map(|budgets| budgets.as_ref().err());
-        extras
-            .failed
-            .extend(fault.map(|fault| (ExtraList::BudgetPods, fault.into())));
-        let mut budgets: Vec<Budget> = found.into_iter().flatten().flatten().collect();
-        budgets.sort();
-        extras.budgets = Some(budgets);
+impl LastBudgetRead {
+    fn lock(&self) -> MutexGuard<'_, Option<(Instant, Extras)>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The budgets of one namespace that block the eviction of a pod, each with the nodes of such pods. A budget blocks
-    /// by allowing no disruption, or by selecting the same pod as another budget.
-    async fn budgets_blocking_eviction(
-        &self,
-        client: &Client,
-        namespace: &str,
-        budgets: &[ListedBudget],
-    ) -> Result<Vec<Budget>, RequestError> {
-        let mut held: BTreeMap<Vec<usize>, BTreeSet<String>> = BTreeMap::new();
-        let keep = |pod: PodToEvict| {
-            let Some(node) = &pod.spec.node_name else { return };
-            let own: Vec<usize> = (0..budgets.len())
-                .filter(|&at| budgets[at].selector.matches(pod.labels()))
-                .collect();
-            let protects = |&&at: &&usize| {
-                budgets[at]
-                    .if_exhausted
-                    .as_ref()
-                    .is_some_and(|it| is_eviction_blocked_by_budget(&pod, it))
-            };
-            let alone = own.iter().filter(protects).map(|&at| vec![at]);
-            for set in alone.chain((own.len() > 1).then(|| own.clone())) {
-                held.entry(set).or_default().insert(node.clone());
-            }
+    fn if_fresh_at(&self, now: Instant) -> Option<Extras> {
+        let last = self.lock().clone();
+        last.filter(|(ended, _)| now < *ended + BEST_EFFORT_LIFETIME)
+            .map(|it| it.1)
+    }
+}
+
+/// What a read has found so far. It is true at any time, so a read that gives up keeps it.
+#[derive(Default)]
+struct BudgetFindings {
+    namespaces: BTreeMap<String, NamespaceBudgets>,
+    failed: Vec<(ExtraList, RequestError)>,
+    /// Whether every list has been tried.
+    has_ended: bool,
+}
+
+#[derive(Default)]
+struct NamespaceBudgets {
+    budgets: Vec<ListedBudget>,
+    /// The nodes of the pods that cannot be evicted, by the places of the budgets that hold them.
+    held: BTreeMap<Vec<usize>, BTreeSet<String>>,
+}
+
+impl NamespaceBudgets {
+    /// A budget holds a pod by allowing no disruption, or by selecting the same pod as another budget.
+    fn record_if_held(&mut self, pod: &PodToEvict) {
+        let (Some(node), budgets) = (&pod.spec.node_name, &self.budgets) else {
+            return;
         };
-        let selector = match budgets {
-            [only] => &only.selector,
-            _ => &Selector::default(),
+        let own: Vec<usize> = (0..budgets.len())
+            .filter(|&at| budgets[at].selector.matches(pod.labels()))
+            .collect();
+        let protects = |&&at: &&usize| {
+            budgets[at]
+                .if_exhausted
+                .as_ref()
+                .is_some_and(|it| is_eviction_blocked_by_budget(pod, it))
         };
-        self.for_each_pod_a_drain_would_evict(client, namespace, selector, keep)
-            .await?;
-        let budget = |(set, nodes): (Vec<usize>, BTreeSet<String>)| {
-            let mut names: Vec<String> = set.iter().map(|&at| budgets[at].name.clone()).collect();
+        let alone = own.iter().filter(protects).map(|&at| vec![at]);
+        for set in alone.chain((own.len() > 1).then(|| own.clone())) {
+            self.held.entry(set).or_default().insert(node.clone());
+        }
+    }
+
+    fn budgets_that_hold_pods(&self, namespace: &str) -> impl Iterator<Item = Budget> {
+        self.held.iter().map(move |(set, nodes)| {
+            let mut names: Vec<String> = set.iter().map(|&at| self.budgets[at].name.clone()).collect();
             names.sort();
-            let alone = budgets[set[0]].if_exhausted.as_ref().filter(|_| set.len() == 1);
+            let alone = self.budgets[set[0]]
+                .if_exhausted
+                .as_ref()
+                .filter(|_| set.len() == 1);
             Budget {
                 is_plain: BudgetOperator::from_budget_name(&names[0]).is_some()
                     && alone.is_some_and(|it| operator_that_created_budget(it).is_none()),
                 is_uncounted: alone.is_some_and(is_expected_pod_count_unknown),
                 namespace: namespace.to_owned(),
                 name: names.remove(0),
-                nodes: nodes.into_iter().collect(),
+                nodes: nodes.iter().cloned().collect(),
                 overlaps: names,
             }
-        };
-        Ok(held.into_iter().map(budget).collect())
+        })
+    }
+}
+
+impl BudgetFindings {
+    fn add_budget(&mut self, mut budget: PodDisruptionBudget) {
+        budget.metadata.managed_fields = None;
+        if let Some(selector) = pod_selector(&budget) {
+            let own = self.namespaces.entry(budget.namespace().unwrap_or_default());
+            own.or_default().budgets.push(ListedBudget {
+                name: budget.name_any(),
+                selector,
+                if_exhausted: allows_no_disruption(&budget).then_some(budget),
+            });
+        }
+    }
+
+    /// The namespace and the selector of each list of pods to read. Namespaces with a budget that allows no disruption come
+    /// first, because those are the likeliest to hold a pod.
+    fn lists_of_pods(&self) -> Vec<(String, Selector)> {
+        let mut namespaces = Vec::from_iter(&self.namespaces);
+        namespaces.sort_by_key(|(_, own)| own.budgets.iter().all(|it| it.if_exhausted.is_none()));
+        let lists = namespaces.into_iter().flat_map(|(namespace, own)| {
+            let budgets = (own.budgets.iter()).map(|it| (&it.selector, it.if_exhausted.is_some()));
+            let selectors = selectors_of_pods_that_budgets_can_hold(budgets);
+            selectors.into_iter().map(move |it| (namespace.clone(), it))
+        });
+        lists.collect()
+    }
+
+    fn record_first_failure(&mut self, list: ExtraList, result: Result<(), RequestError>) {
+        let is_first = self.failed.iter().all(|it| it.0 != list);
+        (self.failed).extend(result.err().filter(|_| is_first).map(|fault| (list, fault)));
+    }
+
+    fn into_extras(self) -> Extras {
+        let all = self.namespaces.iter();
+        let mut budgets = Vec::from_iter(all.flat_map(|(name, own)| own.budgets_that_hold_pods(name)));
+        budgets.sort();
+        Extras {
+            budgets: Some(budgets),
+            failed: (self.failed.iter().map(|(list, fault)| (*list, fault.into()))).collect(),
+            has_unread_budgets: !self.has_ended,
+            ..Extras::default()
+        }
+    }
+}
+
+impl ClusterReader<'_> {
+    /// Reads the disruption budgets that hold a pod, as far as the request asks for that.
+    pub(super) async fn read_disruption_budgets(&self) -> Extras {
+        let (found, last) = (RefCell::default(), &self.request.last_budget_read);
+        match self.request.budgets {
+            _ if self.hosted.is_some() => Extras::default(),
+            BudgetReading::Off => Extras::default(),
+            BudgetReading::Whole => {
+                self.find_held_pods(self.requests.clone(), usize::MAX, &found)
+                    .await;
+                found.take().into_extras()
+            }
+            BudgetReading::BestEffort => {
+                if let Some(fresh) = last.if_fresh_at(Instant::now()) {
+                    return fresh;
+                }
+                let reading =
+                    self.find_held_pods(self.requests.without_warnings(), BEST_EFFORT_LISTS - 1, &found);
+                // `found` shows whether the time was enough.
+                let _ = tokio::time::timeout(BEST_EFFORT_TIME, reading).await;
+                let mut extras = found.take().into_extras();
+                extras.has_unread_budgets |= !std::mem::take(&mut extras.failed).is_empty();
+                *last.lock() = Some((Instant::now(), extras.clone()));
+                extras
+            }
+        }
+    }
+
+    /// Lists the budgets, and then the pods that they can hold.
+    async fn find_held_pods(
+        &self,
+        requests: RequestSender,
+        most_pod_lists: usize,
+        found: &RefCell<BudgetFindings>,
+    ) {
+        let client = &client_for_typed_kube_api(requests);
+        let keep = |budget| found.borrow_mut().add_budget(budget);
+        let listed = self
+            .for_each_listed_object(&Api::all(client.clone()), ListParams::default(), keep)
+            .await;
+        found
+            .borrow_mut()
+            .record_first_failure(ExtraList::Budgets, listed);
+        let lists = found.borrow().lists_of_pods();
+        let reads = iter(&lists).take(most_pod_lists).map(|(namespace, selector)| {
+            self.for_each_pod_a_drain_would_evict(client, namespace, selector, move |pod| {
+                if let Some(own) = found.borrow_mut().namespaces.get_mut(namespace) {
+                    own.record_if_held(&pod);
+                }
+            })
+        });
+        let mut results = reads.buffered(AT_ONCE);
+        while let Some(result) = results.next().await {
+            found
+                .borrow_mut()
+                .record_first_failure(ExtraList::BudgetPods, result);
+        }
+        found.borrow_mut().has_ended = lists.len() <= most_pod_lists;
     }
 
     /// Calls `visit` for each pod that matches `selector`, that a drain would evict, and that disruption budgets apply to.
@@ -175,19 +277,18 @@ impl ClusterReader<'_> {
         }
         Err(RequestError::Garbled("the list does not end".to_owned()))
     }
+}
 
-    /// A client for kube's typed API whose requests get the same path prefix, time limits, retries and log as all others.
-    fn client_for_typed_kube_api(&self) -> Client {
-        let requests = self.requests.clone();
-        let send = move |request: http::Request<Body>| {
-            let (requests, path) = (requests.clone(), request.uri().to_string());
-            async move {
-                let page = requests.get_json_up_to(&path, LARGEST_PAGE).await?;
-                Ok::<_, RequestError>(http::Response::new(Body::from(page)))
-            }
-        };
-        Client::new(tower::service_fn(send), "default")
-    }
+/// A client for kube's typed API whose requests get the same path prefix, time limits, retries and log as all others.
+fn client_for_typed_kube_api(requests: RequestSender) -> Client {
+    let send = move |request: http::Request<Body>| {
+        let (requests, path) = (requests.clone(), request.uri().to_string());
+        async move {
+            let page = requests.get_json_up_to(&path, LARGEST_PAGE).await?;
+            Ok::<_, RequestError>(http::Response::new(Body::from(page)))
+        }
+    };
+    Client::new(tower::service_fn(send), "default")
 }
 
 fn request_error_from_kube_error(error: kube::Error) -> RequestError {
@@ -270,4 +371,18 @@ fn is_eviction_blocked_by_budget(pod: &PodToEvict, budget: &PodDisruptionBudget)
     let lets_unready_go = policy == Some("AlwaysAllow")
         || status.desired_healthy > Some(0) && status.current_healthy >= status.desired_healthy;
     is_ready || !lets_unready_go
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_best_effort_read_serves_for_a_minute() {
+        let (last, ended) = (LastBudgetRead::default(), Instant::now());
+        assert_eq!(last.if_fresh_at(ended), None);
+        *last.lock() = Some((ended, Extras::default()));
+        let is_fresh = |seconds| last.if_fresh_at(ended + Duration::from_secs(seconds)).is_some();
+        assert_eq!([is_fresh(59), is_fresh(60)], [true, false]);
+    }
 }

@@ -8,6 +8,7 @@ use tokio::time::{Instant, sleep};
 
 use super::collected::{CollectedList, into_listing};
 use super::daemon_sets::PodsOutsideKubeSystem;
+use super::drains::LastBudgetRead;
 use super::kubectl;
 use super::list::PageSizes;
 use super::other_pods::NonComponentPods;
@@ -16,6 +17,7 @@ use super::selection::PodQuery;
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::connect::{ConnectError, Connection, run_until_ctrl_c};
 use crate::inventory::component::COMPONENT_NAMESPACE;
+use crate::inventory::extras::{BudgetReading, Extras};
 use crate::inventory::k0s::is_k0s;
 use crate::inventory::labels::{OPENSHIFT, WantedMetadataKeys};
 use crate::inventory::observed::{Observed, ObservedLease, ObservedNode, ObservedPod, Origin, VersionAnswer};
@@ -92,8 +94,9 @@ pub struct ClusterReadRequest {
     pub kubectl_version: Option<String>,
     /// `--server-version`: takes the place of `/version`.
     pub server_version: Option<String>,
-    /// `--check-drains`: reads the disruption budgets too.
-    pub check_drains: bool,
+    pub budgets: BudgetReading,
+    /// What an earlier read with this request has found of the budgets.
+    pub last_budget_read: LastBudgetRead,
 }
 
 /// The result of reading a cluster once, with what is needed to start watching it.
@@ -156,12 +159,13 @@ impl<'a> ClusterReader<'a> {
 
     pub(super) async fn read_cluster(&self) -> Result<ClusterRead, ConnectError> {
         let kubectl = self.spawn_kubectl_version_lookup();
-        let (version, nodes, pods, leases, outside) = tokio::join!(
+        let (version, nodes, pods, leases, outside, budgets) = tokio::join!(
             self.read_server_version(),
             self.read_nodes(),
             self.read_component_pods(),
             self.read_apiserver_leases(),
             self.read_component_pods_outside_kube_system(),
+            self.read_disruption_budgets(),
         );
         self.fail_if_nothing_read(version.as_ref(), nodes.as_ref(), &pods, leases.as_ref())?;
         let nodes_out_of_reach = nodes.as_ref().is_some_and(|nodes| {
@@ -193,7 +197,7 @@ impl<'a> ClusterReader<'a> {
         if let Some(leases) = leases {
             observed.leases = into_listing(leases, Some(COMPONENT_NAMESPACE));
         }
-        self.read_unwatched_data_into(version, outside, &mut observed)
+        self.read_unwatched_data_into(version, outside, budgets, &mut observed)
             .await;
         observed.kubectl = kubectl.join_all().await.pop().flatten();
         let other_pods = self.other_pods.take();
@@ -215,6 +219,7 @@ impl<'a> ClusterReader<'a> {
         &self,
         version_response: Option<Result<VersionAnswer, RequestError>>,
         pods_outside_kube_system: PodsOutsideKubeSystem,
+        disruption_budgets: Extras,
         observed: &mut Observed,
     ) {
         pods_outside_kube_system.add_to(observed);
@@ -228,9 +233,9 @@ impl<'a> ClusterReader<'a> {
         if self.hosted.is_none() && is_k0s(observed) {
             self.read_k0s_controllers_into(&mut observed.extras).await;
         }
-        if self.hosted.is_none() && self.request.check_drains {
-            self.add_disruption_budgets(&mut observed.extras).await;
-        }
+        observed.extras.budgets = disruption_budgets.budgets;
+        observed.extras.has_unread_budgets = disruption_budgets.has_unread_budgets;
+        observed.extras.failed.extend(disruption_budgets.failed);
     }
 
     /// Fails if every request has failed without returning anything, and none with a 403: then there is no cluster to

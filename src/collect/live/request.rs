@@ -42,6 +42,7 @@ pub(super) struct RequestSender {
     base: String,
     headers: Arc<[(HeaderName, HeaderValue)]>,
     shared_buffer: answer::LargeBodyBuffer,
+    shows_warnings: bool,
 }
 
 /// Counts the attempts of one request.
@@ -83,6 +84,7 @@ impl RequestSender {
                 .to_owned(),
             headers: connection.clients.headers_of_every_request().into(),
             shared_buffer: Arc::default(),
+            shows_warnings: true,
         }
     }
 
@@ -103,6 +105,14 @@ impl RequestSender {
     pub(super) fn with_client(&self, client: Client) -> Self {
         Self {
             client,
+            ..self.clone()
+        }
+    }
+
+    /// A copy for requests that the user has not asked for, and should not hear of.
+    pub(super) fn without_warnings(&self) -> Self {
+        Self {
+            shows_warnings: false,
             ..self.clone()
         }
     }
@@ -154,7 +164,7 @@ impl RequestSender {
         let Some(pause) = tries.count_failure_and_get_retry_pause(&fault).filter(is_in_time) else {
             return Err(fault);
         };
-        if pause > LONGEST_PAUSE_WITHOUT_WARNING {
+        if pause > LONGEST_PAUSE_WITHOUT_WARNING && self.shows_warnings {
             self.console
                 .warn_once("the server is busy and asks to wait; trying again");
         }
@@ -196,7 +206,9 @@ impl RequestSender {
             .map(|response| (response.status(), response.headers()));
         log::log_response(&self.console, &shown, outcome, started.elapsed());
         let response = response?;
-        self.show_warning_headers(response.headers());
+        if self.shows_warnings {
+            self.show_warning_headers(response.headers());
+        }
         let answer = match answer::error_if_redirect(response.status(), response.headers(), &url) {
             Some(fault) => Err(fault),
             None => {

@@ -196,15 +196,16 @@ impl ClusterWatches {
             WatchedList::Leases
         };
         let path = format!("{}limit=1", self.list_path_ending_in_query_separator(list));
-        let (listed, version, outside) = tokio::join!(
+        let (listed, version, outside, budgets) = tokio::join!(
             reader.requests.get_small_json(&path),
             reader.read_server_version(),
-            reader.read_component_pods_outside_kube_system()
+            reader.read_component_pods_outside_kube_system(),
+            reader.read_disruption_budgets()
         );
         listed?;
         let mut observed = self.store.copy_of_watched_lists_only();
         reader
-            .read_unwatched_data_into(version, outside, &mut observed)
+            .read_unwatched_data_into(version, outside, budgets, &mut observed)
             .await;
         if self.store.is_daemon_set_list_newly_incomplete(&observed) {
             return Err(WatchError::DaemonSets);

@@ -73,6 +73,7 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
     }
     if let Some(plan) = plan {
         write_note_on_nodes_left_below_target(judgement, plan, out)?;
+        steps::write_list_of_risks(judgement, out)?;
     }
     if let Some(task) = advice.reprint_task() {
         write_paragraph(&advice_for_failed_command(advice.all_steps()), out)?;
@@ -469,6 +470,8 @@ fn write_note_on_nodes_left_below_target(
         );
         format!("Afterwards, these nodes{proxies} {runs}: {nodes}.")
     }];
+    let blockers = sentences::what_will_block_next_minor(judgement, |_| true);
+    all.extend(blockers.map(|it| escape_sentence_for_markdown(&it) + "."));
     let last = || {
         plan.steps
             .iter()

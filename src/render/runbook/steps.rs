@@ -24,6 +24,45 @@ pub(super) const RECOVERY: &str = "If a step fails";
 /// The most bytes of pool names in a heading.
 const HEADING_NAMES: usize = 80;
 
+/// The most risks that the head of the page names.
+const LISTED_RISKS: usize = 5;
+
+/// Writes a line for each of the gravest risks, for whoever approves the change and reads no step.
+pub(super) fn write_list_of_risks(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
+    let stops = |risk: &Risk| {
+        let mut steps = risk.steps().iter().copied().map(Some).chain([None]);
+        steps.any(|step| judgement.stops_check_in_runbook(risk, step))
+    };
+    let mut risks = Vec::from_iter(judgement.risks().iter().map(|it| (stops(it), it)));
+    if risks.is_empty() {
+        return Ok(());
+    }
+    risks.sort_by_key(|(stops, risk)| (!stops, risk.is_accepted()));
+    write_paragraph("**Risks:**\n", out)?;
+    for (stops, risk) in risks.iter().take(LISTED_RISKS) {
+        let state = match (stops, risk.is_accepted()) {
+            (true, _) => " This stops the preflight check.",
+            (_, true) => " A waiver accepts this.",
+            _ => "",
+        };
+        let title = sentences::risk::title_with_step_numbers(risk);
+        let title = if risk.steps().is_empty() {
+            format!("before you start: {title}")
+        } else {
+            title
+        };
+        writeln!(
+            out,
+            "- {}.{state}",
+            escape_sentence_for_markdown(&capitalized(&title))
+        )?;
+    }
+    match risks.len().saturating_sub(LISTED_RISKS) {
+        0 => Ok(()),
+        rest => writeln!(out, "- {} below.", sentences::n_more_phrase(rest, "risk")),
+    }
+}
+
 pub(super) fn write_steps(
     judgement: &Judgement,
     plan: &Plan,

@@ -372,7 +372,9 @@ impl<'a> SectionBuilder<'a, '_> {
         if !plan.optional.is_empty() && (plan.direction == Direction::Up || !self.depth.is_briefest()) {
             let target = self.report.target.as_ref().map(|target| target.text.as_str());
             let target = target.or(self.report.reached()).unwrap_or("the target");
-            notes.push(sentences::note_on_nodes_left_below_target(self.report, plan, target).into());
+            let is_shown = |node: &str| self.shown.selection_includes_node(node);
+            notes
+                .push(sentences::note_on_nodes_left_below_target(self.report, plan, target, is_shown).into());
         }
         if self.depth.shows_commands_and_full_lists() {
             let terms = plan

@@ -4,7 +4,6 @@
 use super::cluster::cluster;
 use super::headline::{headline_for_target, headline_for_today};
 use super::line::{Headline, NamedInHeadline};
-use super::numbers::count_with_noun;
 use super::pools::PoolsOfNodes;
 use super::{preflight, progress, verdict};
 use crate::render::escape::visible;
@@ -42,7 +41,7 @@ fn choose_first_line(report: &Judgement) -> Headline {
     if risks.iter().all(|it| named.has_risk(it)) {
         line
     } else {
-        line.with_ending(&format!(" · {}", count_with_noun(risks.len(), "risk")))
+        line.with_risk_count(risks.len())
     }
 }
 

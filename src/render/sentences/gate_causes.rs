@@ -8,6 +8,7 @@ use super::pools::PoolsOfNodes;
 use super::rest::{clauses_for_components_not_at_target, unknown_patch_version_note};
 use super::risk;
 use super::waivers::expired_waiver_sentences;
+use crate::plan::steps::Reason;
 use crate::report::{GateFailureCause, Judgement, Severity, Verdict};
 use crate::risks::Evidence;
 
@@ -31,12 +32,16 @@ pub(in crate::render) fn describe_cause(cause: GateFailureCause<'_>, report: &Ju
                 &PoolsOfNodes::new(&report.nodes),
             ))
             .unshortened_text(),
-        GateFailureCause::StepFirst(step) => format!(
-            "step {} comes first, for {} ({})",
-            step.number,
-            super::preflight::what_must_come_first(report, step),
-            super::plan::step_reason_text(&step.reason)
-        ),
+        GateFailureCause::StepFirst(step) => {
+            // That reason names a step by its number, which an older runbook may not share.
+            let why = (!matches!(step.reason, Reason::MakesWay { .. }))
+                .then(|| super::plan::step_reason_text(&step.reason));
+            let what = super::preflight::what_must_come_first(report, step);
+            format!(
+                "upgrade {what} first{}",
+                why.map_or_default(|it| format!("; {it}"))
+            )
+        }
         GateFailureCause::Refused(old) => super::preflight::refusal_text(old),
         GateFailureCause::AllLeaving => ALL_LEAVING.to_owned(),
         GateFailureCause::Drains(unchecked) => risk::what_was_not_checked_and_why(unchecked),

@@ -53,7 +53,7 @@ pub(in crate::render) fn note_on_limits_of_drain_check(report: &Judgement) -> Op
     if !report.asks_for_drains || advice.all_steps().is_empty() || advice.is_refused_rollback() {
         return None;
     }
-    let may_follow = advice.all_steps().iter().any(|step| step.may_be_followed);
+    let may_follow = advice.all_steps().iter().any(|step| !step.may_follow.is_empty());
     if may_follow && (advice.older_may_move || !advice.drains_any_node()) {
         return Some("Some nodes may follow the control plane automatically. Their drains were not checked.");
     }
@@ -271,7 +271,7 @@ pub(in crate::render) fn next_command_hints(report: &Judgement, omits_info_findi
         .collect()
 }
 
-pub(in crate::render) fn what_is_not_checked(lacks_drain_check: bool) -> String {
+pub(crate) fn what_is_not_checked(lacks_drain_check: bool) -> String {
     let drains = if lacks_drain_check { ", drains" } else { "" };
     format!("Not checked: removed APIs, webhooks, add-ons{drains}")
 }

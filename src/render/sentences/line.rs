@@ -1,5 +1,6 @@
 //! A first line that fits two lines of a terminal: what is too long for that is counted in it, and named below it.
 
+use super::numbers::count_with_noun;
 use crate::risks::{Evidence, NotReady, Risk};
 
 /// The width at which a report's first line wraps: 80 columns, less the verdict's symbol and the indentation of the
@@ -50,6 +51,16 @@ impl HeadlineClause {
         }
     }
 
+    /// The clause with each of its forms rewritten.
+    pub(super) fn map_texts(self, rewrite: impl Fn(&str) -> String) -> Self {
+        Self {
+            whole: rewrite(&self.whole),
+            counted: self.counted.as_deref().map(&rewrite),
+            names: self.names.as_deref().map(&rewrite),
+            named: self.named,
+        }
+    }
+
     /// Records that the clause has the title of this risk.
     pub(super) fn naming_risk(mut self, risk: &Risk) -> Self {
         self.named.risks.push(risk.place);
@@ -95,6 +106,10 @@ pub(super) struct Headline {
     clauses: Vec<HeadlineClause>,
     /// The text that always follows the clauses.
     tail: String,
+    /// Whether the last clause stands after `tail`.
+    has_postscript: bool,
+    /// The end of the line, if the cluster has a risk that no clause names.
+    risk_count: String,
 }
 
 impl Headline {
@@ -103,6 +118,8 @@ impl Headline {
             head: opening_words,
             clauses: Vec::new(),
             tail: String::new(),
+            has_postscript: false,
+            risk_count: String::new(),
         }
     }
 
@@ -122,6 +139,19 @@ impl Headline {
     pub(super) fn with_ending(mut self, tail: &str) -> Self {
         self.tail = format!("{}{tail}", self.tail.trim_end_matches('.'));
         self
+    }
+
+    /// Adds a last clause, which follows the line as it is so far, with its ending.
+    pub(super) fn with_postscript(mut self, clause: Option<HeadlineClause>) -> Self {
+        self.has_postscript = clause.is_some();
+        self.with_clauses(clause)
+    }
+
+    pub(super) fn with_risk_count(self, risks: usize) -> Self {
+        Self {
+            risk_count: format!(" · {}", count_with_noun(risks, "risk")),
+            ..self.with_ending("")
+        }
     }
 
     pub(super) fn named(&self) -> NamedInHeadline {
@@ -171,6 +201,17 @@ impl Headline {
                 below.push(names.unwrap_or(&clause.whole).clone());
             }
         }
-        (format!("{}{}{}", self.head, shown.join("; "), self.tail), below)
+        let postscript = shown.pop_if(|_| self.has_postscript && kept_clause_count == self.clauses.len());
+        let postscript = postscript.map_or_default(|it| format!("; {it}"));
+        (
+            format!(
+                "{}{}{}{postscript}{}",
+                self.head,
+                shown.join("; "),
+                self.tail,
+                self.risk_count
+            ),
+            below,
+        )
     }
 }

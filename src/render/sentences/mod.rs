@@ -40,7 +40,7 @@ pub use first_line::headline;
 pub(crate) use gap::{GRANTED_VERBS, GapText, brief_missing_data_reason, grant_commands};
 pub use gap::{gap, gap_reason};
 pub(crate) use headline::warnings_for_too_new_assumptions;
-pub(crate) use last_lines::what_decided_gate_text;
+pub(crate) use last_lines::{what_decided_gate_text, what_is_not_checked};
 pub(crate) use limit::allowed_skew_text;
 pub(crate) use numbers::{count_with_noun, n_more_phrase, numbers_as_ranges, with_thousands_separators};
 pub use numbers::{list, names, of};
@@ -86,7 +86,6 @@ pub(crate) use last_lines::flags_to_plan_fixing_current_skew;
 pub(super) use last_lines::{
     advice_parts_for_lists_missing_from_dump, is_shown_without_details_flag, next_command_hints,
     note_on_limits_of_drain_check, scope_of_check_sentence, warning_if_nodes_read_from_table,
-    what_is_not_checked,
 };
 pub(super) use limit::stricter_than_upstream_note;
 pub(super) use line::NamedInHeadline;
@@ -96,6 +95,7 @@ pub(super) use plan::{
 };
 pub(crate) use plan::{
     lagging_nodes_warning, note_on_optional_node_upgrades, plan_heading, possible_extra_node_upgrades,
+    what_will_block_next_minor,
 };
 pub(super) use progress::finished_upgrade_has_no_caveats;
 pub(super) use rest::{note_on_nodes_left_for_later_plan, note_on_nodes_not_included_in_upgrade};

@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::numbers::{count_with_noun, n_more_phrase, names};
-use super::pools::PoolsOfNodes;
+use super::pools::{PoolsOfNodes, join_first_few_names};
 use crate::hints::Choice;
 use crate::inventory::component::Component;
 use crate::inventory::gap::GapReason;
+use crate::lists::group_by_key_in_first_seen_order;
 use crate::plan::facts::{LostWhenLagging, NodesLeftTooFarBehind, PlanFacts, PlatformUpgradedNodes};
 use crate::plan::steps::{
     Alternative, Direction, NoPlan, Obstacle, ObstacleCause, Plan, PlanStrategy, Reason, Remaining, StepNote,
@@ -170,7 +171,8 @@ pub(crate) fn plan_heading(plan: &Plan, facts: &PlanFacts) -> String {
     }
 }
 
-/// The node upgrades that may happen besides those that a plan counts: "up to 5 more node upgrades in the same pools".
+/// The node upgrades that may happen besides those that a plan counts: "up to 5 more node upgrades in the same pools",
+/// "Karpenter may replace 20 nodes after each control plane upgrade".
 pub(crate) fn possible_extra_node_upgrades(report: &Judgement, plan: &Plan) -> impl Iterator<Item = String> {
     let noun = match plan.direction {
         Direction::Up => "node upgrade",
@@ -180,13 +182,25 @@ pub(crate) fn possible_extra_node_upgrades(report: &Judgement, plan: &Plan) -> i
     let counts = [
         (steps().map(|it| it.rest_of_pools).sum(), "in the same pools"),
         (steps().map(|it| it.rest_of_roles).sum(), "with the same role"),
-        (
-            steps().map(|it| it.may_follow).sum(),
-            "where nodes follow the control plane",
-        ),
     ];
     let counts = counts.into_iter().filter(|(number, _)| *number > 0);
-    counts.map(move |(number, place)| format!("up to {} {place}", n_more_phrase(number, noun)))
+    let counts = counts.map(move |(number, place)| format!("up to {} {place}", n_more_phrase(number, noun)));
+    let upgrades = steps().filter(|it| !it.may_follow.is_empty()).count();
+    let each = if upgrades == 1 { "the" } else { "each" };
+    let followers = steps().flat_map(|it| &it.may_follow).map(|it| (it.tool, it));
+    let by_tool = group_by_key_in_first_seen_order(followers).into_iter();
+    counts.chain(by_tool.filter_map(move |(tool, own)| {
+        let nodes = own.iter().filter(|it| !it.are_counted).map(|it| it.nodes).max()?;
+        let verb = if tool.replaces_nodes() {
+            "replace"
+        } else {
+            "upgrade"
+        };
+        let (tool, nodes) = (tool.name, count_with_noun(nodes, "node"));
+        Some(format!(
+            "{tool} may {verb} {nodes} after {each} control plane upgrade"
+        ))
+    }))
 }
 
 /// The nodes that the platform moves with each control plane upgrade: "EKS replaces 3 nodes in each". It follows the
@@ -275,6 +289,7 @@ pub(in crate::render) fn note_on_nodes_left_below_target(
     report: &Judgement,
     plan: &Plan,
     target: &str,
+    is_shown: impl Fn(&str) -> bool,
 ) -> String {
     let (left, all) = (nodes_that_stay_older(report, plan), report.summary().judged);
     let every = if left == all && all > 1 { "All " } else { "" };
@@ -295,10 +310,34 @@ pub(in crate::render) fn note_on_nodes_left_below_target(
     } else {
         String::new()
     };
+    let blockers = what_will_block_next_minor(report, is_shown).map_or_default(|it| format!(" {it}."));
     format!(
-        "{} {stay} older than {target}, within policy.{hint}",
+        "{} {stay} older than {target}, within policy.{blockers}{hint}",
         who.join(" and ")
     )
+}
+
+/// What the plan leaves at the limit of the policy: "api and web will then block 1.37".
+pub(crate) fn what_will_block_next_minor(
+    report: &Judgement,
+    is_shown: impl Fn(&str) -> bool,
+) -> Option<String> {
+    let blockers = report.advice().next_blockers.as_ref()?;
+    let pools = PoolsOfNodes::new(&report.nodes);
+    let shown: Vec<&String> = blockers.nodes.iter().filter(|it| is_shown(it)).collect();
+    let mut who = pools.pool_names_then_ungrouped_nodes(&shown);
+    // It comes first, so that a long list of pools does not hide it.
+    who.splice(
+        ..0,
+        blockers.has_kube_proxy.then_some(Component::KubeProxy.name()),
+    );
+    (!who.is_empty()).then(|| {
+        format!(
+            "{} will then block {}",
+            join_first_few_names(&who),
+            blockers.minor
+        )
+    })
 }
 
 /// How many of the plan's optional nodes stay older themselves. On the others, only the pod of a kube-proxy workload does.
@@ -349,23 +388,28 @@ pub(crate) fn no_plan_explanation(why: NoPlan) -> &'static str {
 }
 
 /// The notes below the steps of a plan: why it stops, which nodes stay below the target, and what other plans would cost.
-pub(crate) fn notes_after_plan_steps(plan: &Plan, pools: &PoolsOfNodes<'_>, max_names: usize) -> Vec<String> {
+pub(crate) fn notes_after_plan_steps(
+    report: &Judgement,
+    plan: &Plan,
+    pools: &PoolsOfNodes<'_>,
+    max_names: usize,
+) -> Vec<String> {
     let mut rest: Vec<String> = plan.obstacle.iter().map(obstacle_text).collect();
     let after = match plan.direction {
         Direction::Up => "after the upgrade these nodes may still run older, supported versions",
         Direction::Down => "after the rollback these nodes may run older, supported versions",
     };
-    let left = [
-        (after, &plan.optional),
-        ("not planned, a version could not be read", &plan.unplanned),
-    ];
-    let left = left.into_iter().filter(|(_, nodes)| !nodes.is_empty());
-    rest.extend(left.map(|(means, nodes)| {
-        format!(
-            "{means}: {}",
-            pools.list_whole_pools_and_other_nodes(nodes, max_names)
-        )
-    }));
+    let list = |means: &str, nodes: &[String]| {
+        (!nodes.is_empty()).then(|| {
+            format!(
+                "{means}: {}",
+                pools.list_whole_pools_and_other_nodes(nodes, max_names)
+            )
+        })
+    };
+    rest.extend(list(after, &plan.optional));
+    rest.extend(what_will_block_next_minor(report, |_| true));
+    rest.extend(list("not planned, a version could not be read", &plan.unplanned));
     let remaining = remaining_violation_lines(&plan.remaining, max_names).into_iter();
     rest.extend(remaining.map(|text| format!("remains out of policy: {text}")));
     rest.extend(alternative_plan_cost_lines(plan));

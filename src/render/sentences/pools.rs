@@ -29,6 +29,8 @@ const FEW: usize = 8;
 /// the number of nodes in each.
 const NAMED: usize = 3;
 const SIZED: usize = 2;
+/// How many nodes of a part of a pool a full list names before it counts them.
+const NAMED_OF_POOL: usize = 5;
 
 /// A pool, and how many of its nodes are meant: "gpu (2 nodes)", "spot (2 of 5 nodes)".
 pub(super) fn pool_with_node_count(pool: &str, node_count: usize, pool_size: usize) -> String {
@@ -97,15 +99,31 @@ impl<'a> PoolsOfNodes<'a> {
         lists.join("; ")
     }
 
-    /// Lists all pools of these nodes, with their names where they are few: "db (3 nodes), web (web-1, web-7)".
-    pub(super) fn list_every_pool_of(&self, nodes: &[impl AsRef<str>]) -> String {
+    /// Lists all of these nodes, without brackets: whole pools by name, a large part of a pool by its size, and other nodes by
+    /// name. "pools db and api, 8 nodes of pool spot, nodes web-1, web-7".
+    pub(super) fn list_without_brackets(&self, nodes: &[impl AsRef<str>]) -> String {
         let GroupedNodes { pools, loose } = self.group_by_pool(nodes);
-        let listed = pools.iter().map(|(pool, own)| match self.size_of(pool) {
-            size if own.len() < size && own.len() <= NAMED => format!("{pool} ({})", own.join(", ")),
-            size => pool_with_node_count(pool, own.len(), size),
+        let (mut whole, mut parts, mut others) = (Vec::new(), Vec::new(), Vec::new());
+        for (pool, own) in pools {
+            match own.len() {
+                count @ 2.. if count == self.size_of(pool) => whole.push(pool),
+                count if count > NAMED_OF_POOL => {
+                    parts.push(format!("{} of pool {pool}", count_with_noun(count, "node")))
+                }
+                _ => others.extend(own),
+            }
+        }
+        others.extend(loose);
+        let plural = |count: usize| if count == 1 { "" } else { "s" };
+        let pools =
+            (!whole.is_empty()).then(|| format!("pool{} {}", plural(whole.len()), join_with_and(&whole)));
+        parts.splice(..0, pools);
+        parts.extend(match (others.len(), names(&others, FEW)) {
+            (0, _) => None,
+            (_, list) if parts.is_empty() => Some(list),
+            (count, list) => Some(format!("node{} {list}", plural(count))),
         });
-        let others = (!loose.is_empty()).then(|| names(&loose, FEW));
-        Vec::from_iter(listed.chain(others)).join(", ")
+        parts.join(", ")
     }
 
     fn size_of(&self, pool: &str) -> usize {

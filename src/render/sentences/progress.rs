@@ -19,7 +19,9 @@ use super::rest::{
 use super::risk;
 use crate::inventory::component::Component;
 use crate::plan::rest::TargetProgress;
-use crate::report::{GateFailureCause, Judgement, TargetKind, UpgradeOutcome, Verdict, VerifyAnswer, WayOn};
+use crate::report::{
+    Caveat, GateFailureCause, Judgement, TargetKind, UpgradeOutcome, Verdict, VerifyAnswer, WayOn,
+};
 
 /// The first line that says whether an upgrade is done, or what is left. `None` if the target is still ahead, or the
 /// report is only about today.
@@ -184,7 +186,11 @@ fn headline_for_finished_upgrade(report: &Judgement, pools: &PoolsOfNodes<'_>) -
         exclusions_and_assumptions_phrase(report, ""),
         control_plane_version_phrase(report),
     );
-    let buts = caveats::clauses_for_problems_besides_verdict(report.caveats_to_answer(), report, pools);
+    // `--verify` has passed, so the cordons leave room for the pods, and take nothing from its answer.
+    let is_verified = report.verify_answer().is_some();
+    let mut buts = report.caveats_to_answer();
+    buts.retain(|it| !(is_verified && matches!(it, Caveat::Cordoned(_))));
+    let buts = caveats::clauses_for_problems_besides_verdict(buts, report, pools);
     let line = match (&report.rest, note_on_nodes_not_included_in_upgrade(report)) {
         _ if !buts.is_empty() => {
             Headline::starting_with_verdict_then_but(&format!("DONE{conditions} by version"))
@@ -202,6 +208,7 @@ fn headline_for_finished_upgrade(report: &Judgement, pools: &PoolsOfNodes<'_>) -
     };
     line.with_clauses(clauses_for_nodes_being_removed(report))
         .with_ending(&caveats_for_finished_upgrade(report))
+        .with_postscript(cordoned_hosts_clause(report).filter(|_| is_verified))
 }
 
 fn headline_for_unfinished_upgrade(

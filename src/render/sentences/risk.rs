@@ -459,6 +459,24 @@ pub(super) fn remediation_before(risk: &Risk, step: &str) -> String {
     }
 }
 
+/// The beginning of a fix that is too long for STOP, which then points to the rest. `None` if STOP has room for all of it.
+pub(super) fn short_remediation_before(risk: &Risk, step: &str) -> Option<String> {
+    match risk.evidence {
+        Evidence::KubeadmEtcd {
+            upgrade,
+            patch: EtcdPatchBy::TagBefore(_),
+            ..
+        } => Some(format!("Just before {step}, set {}.", etcd_tag_phrase(upgrade))),
+        Evidence::Budget {
+            is_uncounted: true, ..
+        } => Some(UNCOUNTED_PODS.to_owned()),
+        _ => None,
+    }
+}
+
+const UNCOUNTED_PODS: &str = "Kubernetes cannot count the pods of this PDB, as when one belongs to a Job or KubeVirt, so more \
+    replicas or another percentage do not help.";
+
 const LEAVE_CORDONED: &str = "Leave a worker cordoned while its kubelet has a newer minor version than a kube-apiserver, \
     unless all workers are too new or you know that new pods start there. Run 'kubectl uncordon' for the others that are \
     healthy. If all must stay cordoned, add a worker that is not too new before any drain.";
@@ -510,11 +528,14 @@ fn embedded_etcd_patch_remedy(
     )
 }
 
+fn etcd_tag_phrase(upgrade: &EtcdUpgrade) -> String {
+    let needed = &upgrade.needs;
+    format!("etcd.local.imageTag in the ConfigMap kubeadm-config to an image of {needed} or a later patch")
+}
+
 fn kubeadm_etcd_remedy(upgrade: &EtcdUpgrade, how_to_patch: EtcdPatchBy, step: &str) -> String {
     let needed_etcd_version = &upgrade.needs;
-    let tag = format!(
-        "etcd.local.imageTag in the ConfigMap kubeadm-config to an image of {needed_etcd_version} or a later patch"
-    );
+    let tag = etcd_tag_phrase(upgrade);
     let waiver = if upgrade.has_failed {
         " If you set the tag only for the upgrade, or pass --etcd-upgrade=false, first accept this risk with a waiver."
     } else {
@@ -547,13 +568,15 @@ fn disruption_budget_remedy(
     cordoned_nodes: &[String],
     closing_sentence: Option<&str>,
 ) -> String {
-    let cause = (!has_uncountable_pods && !cordoned_nodes.is_empty()).then(|| {
+    let cordon = (!cordoned_nodes.is_empty()).then(|| {
         let nodes = names(cordoned_nodes, NAMES);
         format!("If its pods are pending, they may be waiting for a cordoned node: {nodes}.")
     });
+    let cause = has_uncountable_pods
+        .then_some(UNCOUNTED_PODS)
+        .or(cordon.as_deref());
     let remedy = if has_uncountable_pods {
-        "Kubernetes cannot count the pods of this PDB, as when one belongs to a Job or KubeVirt, so more replicas or another percentage \
-         do not help. If only some of its pods are such pods, give it a selector that leaves them out. If they have finished, \
+        "If only some of its pods are such pods, give it a selector that leaves them out. If they have finished, \
          delete them: a finished pod counts until it is deleted. Or give it minAvailable as a whole number, in place of \
          maxUnavailable or the percentage. Any drain or autoscaler can then evict the ready pods above that number."
     } else {
@@ -561,7 +584,7 @@ fn disruption_budget_remedy(
          drain or autoscaler evict its pods at once, so restore it after the step."
     };
     let then = closing_sentence.unwrap_or("kubectl drain waits until the PDB allows a disruption, but a platform's own upgrade may override it.");
-    let sentences: Vec<&str> = cause.as_deref().into_iter().chain([remedy, then]).collect();
+    let sentences: Vec<&str> = cause.into_iter().chain([remedy, then]).collect();
     sentences.join(" ")
 }
 

@@ -10,7 +10,7 @@ use crate::inventory::version::Minor;
 use crate::lists::group_by_key_in_first_seen_order;
 use crate::plan::steps::{Step, StepKind};
 use crate::report::{FindingRow, GateFailureCause, Judgement};
-use crate::risks::{CgroupEvidence, Evidence, PreflightStop, Risk, Unchecked};
+use crate::risks::{CgroupEvidence, Evidence, NotReady, PreflightStop, Risk, Unchecked};
 
 /// One cause of STOP.
 pub(crate) struct Stop<'a> {
@@ -20,7 +20,7 @@ pub(crate) struct Stop<'a> {
     pub(crate) way_on: Option<WayOn>,
 }
 
-/// No list in a cause is empty, except the findings of [`Self::EarlierSteps`].
+/// No list in a cause is empty, except the findings and the risks of [`Self::EarlierSteps`].
 pub(crate) enum StopCause<'a> {
     /// Risks with the same key and the same way on.
     Risks(Vec<&'a Risk>),
@@ -29,6 +29,8 @@ pub(crate) enum StopCause<'a> {
     EarlierSteps {
         steps: Vec<&'a Step>,
         findings: Vec<&'a FindingRow>,
+        /// What can stop these steps. A risk that is a cause itself is left out, and so is that a node of theirs is NotReady.
+        risks: Vec<Risk>,
     },
     /// The control plane must reach this minor before the target.
     SkippedMinor(Minor),
@@ -195,8 +197,18 @@ impl Judgement {
             let stops = |node: &&String| open.is_empty() || open.contains(node) || blocking.contains(node);
             nodes.extend(step.nodes.iter().filter(stops).filter(|it| seen.insert(*it)));
         }
+        let numbers = Vec::from_iter(steps.iter().map(|it| it.number));
+        let is_told = |it: &Risk| {
+            it.fails_gate() || matches!(it.evidence, Evidence::NotReady(NotReady::Upgraded { .. }))
+        };
+        let risks = self.risks.iter().filter(|it| !is_told(it));
+        let risks = risks.filter_map(|it| it.open_part(Some(&numbers))).collect();
         (!steps.is_empty()).then(|| Stop {
-            cause: StopCause::EarlierSteps { steps, findings },
+            cause: StopCause::EarlierSteps {
+                steps,
+                findings,
+                risks,
+            },
             nodes,
             way_on: self.way_past_nodes.clone(),
         })

@@ -173,7 +173,7 @@ fn write_plan_step_details(view: &DrawContext<'_>, plan: &Plan, row: usize, page
                 &report.plan_facts,
                 &pools,
             ))
-            .chain(sentences::notes_after_plan_steps(plan, &pools, NAMES))
+            .chain(sentences::notes_after_plan_steps(report, plan, &pools, NAMES))
         {
             page.push_text(&line, None);
         }
@@ -280,6 +280,7 @@ fn write_not_assessed_item_details(view: &DrawContext<'_>, item_index: usize, pa
             page.push_command(line);
         }
     }
+    page.push_text(&sentences::what_is_not_checked(report.lacks_drain_check), None);
 }
 
 pub(super) fn write_node_details(view: &DrawContext<'_>, node_index: usize, page: &mut PageWriter) {

@@ -8,6 +8,7 @@ use super::columns::{
     ColoredText, ColumnSizing, IMPORTANT_PRIORITY, draw_table_line, fit_column_widths, visible_rows,
 };
 use super::{DrawContext, cells, detail};
+use crate::render::sentences;
 use crate::render::terminal_style::Paint;
 use crate::triage::rows::{Column, ListRows, sort_pools_in_real_cluster_order, table_columns_of_screen};
 use crate::triage::state::Screen;
@@ -51,10 +52,13 @@ fn empty_list_text(view: &DrawContext<'_>) -> String {
     let report = &view.base.report;
     match view.rows {
         ListRows::Steps(_) => match report.no_plan {
-            Some(why) => crate::render::sentences::no_plan_explanation(why).to_owned(),
+            Some(why) => sentences::no_plan_explanation(why).to_owned(),
             None => "no plan: choose a target with Right".to_owned(),
         },
-        ListRows::Gaps(_) => "everything was assessed".to_owned(),
+        ListRows::Gaps(_) => format!(
+            "No gaps. {}",
+            sentences::what_is_not_checked(report.lacks_drain_check)
+        ),
         ListRows::Instances(_) => "no instance of the control plane was seen".to_owned(),
         _ if report.nodes.is_empty() => "no node was read".to_owned(),
         _ => "no node matches (Esc shows all)".to_owned(),

@@ -39,6 +39,40 @@ pub(crate) fn objects(plane: &ControlPlane, nodes: usize, pods: usize) -> Vec<Ob
     objects
 }
 
+/// 300 disruption budgets in 100 namespaces, each with a pod. Five allow no disruption, and the three of kube-system have
+/// different label keys, so that they may select the same pod.
+pub(crate) fn budgets(nodes: usize) -> Vec<Object> {
+    let with_pod =
+        |index: usize| {
+            let (namespace, key) = match index {
+                0..3 => (
+                    "kube-system".to_owned(),
+                    ["k8s-app", "app", "app.kubernetes.io/name"][index],
+                ),
+                _ => (format!("team-{}", index / 3), "app"),
+            };
+            let (name, allowed) = (format!("service-{index}"), u8::from(index % 60 != 30));
+            let budget = Object::new("policy/v1", "PodDisruptionBudget", Some(&namespace), &name)
+            .with("/spec", json!({"minAvailable": 1, "selector": {"matchLabels": {key: name}}}))
+            .with(
+                "/status",
+                json!({"observedGeneration": 1, "disruptionsAllowed": allowed, "currentHealthy": 1 + allowed,
+                       "desiredHealthy": 1, "expectedPods": 1 + allowed}),
+            );
+            let pod = pod(
+                &name,
+                &format!("node-{:05}", index % nodes),
+                "main",
+                "registry.example/team/service:v1",
+            )
+            .namespaced(&namespace)
+            .label(key, &name)
+            .with("/status/conditions", json!([{"type": "Ready", "status": "True"}]));
+            [budget, filled_pod(pod)]
+        };
+    (0..300).flat_map(with_pod).collect()
+}
+
 /// Five letters as Kubernetes generates them, different for each number.
 fn generated(mut number: usize) -> String {
     const LETTERS: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";

@@ -78,8 +78,13 @@ fn main() {
         fleet::measure(&plane, runs);
         watch::replay();
     }
-    let _full = plane.scenario(cluster::objects(&plane, nodes, pods));
+    let _full = plane.scenario(
+        cluster::objects(&plane, nodes, pods)
+            .into_iter()
+            .chain(cluster::budgets(nodes)),
+    );
     compare(&format!("{nodes} nodes and {pods} pods"), &plane.admin(), runs);
+    compare_without_budgets(&plane.admin(), 3 * runs);
     compare_builds(other, &plane.admin(), 3 * runs);
     measure_end(other, &plane.admin(), runs);
     for (millis, megabits) in [(100, 100), (20, 10)] {
@@ -135,6 +140,29 @@ fn compare(title: &str, admin: &Kubeconfig, runs: usize) {
         );
         println!("{name:29}{peer}  ratio {time:.2} of the time, {memory:.2} of the memory");
     }
+}
+
+/// A run whose plan drains every node, beside the same run without its read of the disruption budgets.
+fn compare_without_budgets(admin: &Kubeconfig, runs: usize) {
+    let draining = || {
+        let mut command = skew(admin);
+        command.arg("--finish-nodes");
+        command
+    };
+    let report = String::from_utf8(draining().output().unwrap().stdout).unwrap();
+    assert_eq!(
+        report.matches("allows no disruption").count(),
+        5,
+        "the budgets were not found"
+    );
+    let [own, off] = contest(
+        runs,
+        [&mut || run(&mut draining()), &mut || {
+            run(draining().arg("--check-drains=false"))
+        }],
+    );
+    let (ratio, [own, off]) = (ratio(&own, &off), [own, off].map(|it| it.walls()[1]));
+    println!("a plan that drains           {own:.1?}, without budgets {off:.1?}  ratio {ratio:.2}");
 }
 
 /// The whole run beside that of another build, if there is one.

@@ -1,6 +1,7 @@
 //! The product's own binary against real kube-apiservers.
 
 pub(crate) mod control_planes;
+mod default_budgets;
 mod encodings;
 mod faults;
 mod filtered;

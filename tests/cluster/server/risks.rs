@@ -17,21 +17,21 @@ const CHECK: [&str; 4] = [
     "--check-drains",
 ];
 
-fn nodes() -> Vec<Object> {
+pub(super) fn nodes() -> Vec<Object> {
     vec![
         node("old-1", "v1.34.0").label("pool", "old"),
         node("new-1", "v1.37.0").label("pool", "new"),
     ]
 }
 
-fn app(namespace: &str, name: &str, node: &str) -> Object {
+pub(super) fn app(namespace: &str, name: &str, node: &str) -> Object {
     pod(name, node, "main", "example.com/app:1")
         .namespaced(namespace)
         .label("app", name)
         .with("/status/conditions", json!([{"type": "Ready", "status": "True"}]))
 }
 
-fn budget(namespace: &str, name: &str, selector: Value, allowed: u8) -> Object {
+pub(super) fn budget(namespace: &str, name: &str, selector: Value, allowed: u8) -> Object {
     Object::new("policy/v1", "PodDisruptionBudget", Some(namespace), name)
         .with("/spec", json!({"minAvailable": 1}))
         .with("/spec/selector", selector)
@@ -42,17 +42,17 @@ fn budget(namespace: &str, name: &str, selector: Value, allowed: u8) -> Object {
         )
 }
 
-fn of_app(name: &str) -> Value {
+pub(super) fn of_app(name: &str) -> Value {
     json!({"matchLabels": {"app": name}})
 }
 
 /// A budget that allows no disruption, with its pod.
-fn strict(name: &str, node: &str) -> [Object; 2] {
+pub(super) fn strict(name: &str, node: &str) -> [Object; 2] {
     [budget("shop", name, of_app(name), 0), app("shop", name, node)]
 }
 
 /// The namespace and the name of each budget that a risk names as allowing no disruption.
-fn budgets(report: &Report) -> Vec<&str> {
+pub(super) fn budgets(report: &Report) -> Vec<&str> {
     let titles = report.json["risks"]
         .as_array()
         .unwrap()
@@ -126,34 +126,6 @@ fn only_a_strict_budget_with_a_pod_on_a_drained_node_is_a_risk() {
         .arg(&file)
         .report();
     assert_eq!(saved.json["risks"][0]["key"], "drain/disruption-budget");
-}
-
-#[test]
-fn budgets_are_requested_only_with_the_flag_or_for_a_runbook() {
-    let cluster = SINGLE.scenario(nodes().into_iter().chain(strict("db", "old-1")));
-    for (flags, is_asked) in [
-        (&["-ojson"][..], false),
-        (&["--fail-on-risk"], false),
-        (&["--check-drains"], true),
-        (&["-orunbook"], true),
-        (&["-orunbook", "--check-drains=false"], false),
-    ] {
-        let log = cluster
-            .skew()
-            .args(["--target=1.38", "-v=6"])
-            .args(flags)
-            .run()
-            .stderr;
-        assert!(
-            log.contains("/api/v1/nodes") && !log.contains("controlnodes"),
-            "{log}"
-        );
-        assert_eq!(
-            log.contains("/poddisruptionbudgets"),
-            is_asked,
-            "{flags:?}: {log}"
-        );
-    }
 }
 
 #[test]

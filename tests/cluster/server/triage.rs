@@ -54,6 +54,20 @@ fn from_the_blocking_pool_to_the_runbook() {
 }
 
 #[test]
+fn the_plan_names_a_budget_and_the_last_pane_what_is_not_checked() {
+    let scenario = SINGLE.scenario(cluster().into_iter().chain(super::risks::strict("db", "gpu-1")));
+    let shell = open(&scenario.admin(), "");
+    for (keys, shown) in [
+        (&[][..], "▸ gpu"),
+        (&["3"], "shop/db"),
+        (&["5"], "Not checked: removed APIs, webhooks, add-ons"),
+    ] {
+        shell.keys(keys);
+        shell.until(shown);
+    }
+}
+
+#[test]
 fn changes_a_compaction_and_a_restart_show_and_the_cursor_stays() {
     let plane = ControlPlane::start(&[UNCACHED]);
     let api = plane.api();

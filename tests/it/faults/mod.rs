@@ -3,6 +3,7 @@
 //! counted twice.
 
 mod best_effort;
+mod budgets;
 mod cases;
 mod daemon_sets;
 mod following;
@@ -20,7 +21,7 @@ use std::thread;
 
 use kubectl_skew::collect::connect::Console;
 use kubectl_skew::collect::connect::{ConnectError, ConnectErrorKind, ConnectOptions, Connection};
-use kubectl_skew::collect::live::{ClusterReadRequest, observe};
+use kubectl_skew::collect::live::{ClusterReadRequest, LastBudgetRead, observe};
 use kubectl_skew::inventory::gap::{Gap, GapReason};
 use kubectl_skew::inventory::labels::WantedMetadataKeys;
 use kubectl_skew::inventory::observed::{Listing, Observed};
@@ -79,7 +80,8 @@ fn read_with(
     };
     let connection = Connection::open_with(&options, console)?;
     let request = ClusterReadRequest {
-        check_drains: false,
+        budgets: false.into(),
+        last_budget_read: LastBudgetRead::default(),
         hosted: None,
         chunk_size,
         wanted: WantedMetadataKeys::default(),

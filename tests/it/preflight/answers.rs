@@ -129,7 +129,7 @@ fn stop_names_its_cause_and_what_to_do() {
             cluster(0, "v1.32.1"),
             "1.36",
             "upgrade node gpu-1",
-            "Do step 1 of the runbook",
+            "Print the runbook again",
         ),
         (cluster(0, RUNS), "1.37", "1.36 must come first", "--target 1.36"),
         (
@@ -154,15 +154,17 @@ fn stop_names_its_cause_and_what_to_do() {
 fn stop_gives_its_advice_in_the_order_of_the_plan() {
     let advice =
         |objects: &[Object], target: &str| Page(ask(objects, &format!("-t {target} --preflight")).stdout);
-    advice(&cluster(0, "v1.32.1"), "1.37")
-        .has_in_order(&["Do step 1", "Upgrade the control plane to 1.36 next"]);
-    advice(&cluster(0, RUNS), "1.37").lacks("Do step");
+    advice(&cluster(0, "v1.32.1"), "1.37").has_in_order(&[
+        "Print the runbook again",
+        "Upgrade the control plane to 1.36 next",
+    ]);
+    advice(&cluster(0, RUNS), "1.37").lacks("Print the runbook again");
     let mut ahead = cluster(0, RUNS);
     ahead.retain(|it| it.name() != "kube-scheduler-cp-1");
     ahead.push(control_plane_pod("kube-scheduler", "cp-1", "v1.36.1"));
     advice(&ahead, "1.36")
         .has("Only the upgrade or a later step fixes this")
-        .lacks("Do step");
+        .lacks("Print the runbook again");
     let waivers = waiver("version-skew/kube-scheduler-newer");
     begins(
         &ask(&ahead, &format!("{ASK} --accept {}", waivers.path().display())),
@@ -195,7 +197,7 @@ fn a_step_that_the_upgrade_needs_stops_it_although_the_verdict_is_ready() {
     for flags in [strict.clone(), format!("{strict} --finish-nodes=false")] {
         let ran = ask_kubeadm("v1.34.1", &format!("{ASK} {flags}"));
         begins(&ran, 2, "STOP for 1.36: upgrade pools control-plane");
-        Page(ran.stdout).has("Do step 1");
+        Page(ran.stdout).has("Print the runbook again");
         begins(
             &ask_kubeadm("v1.35.6", &format!("{ASK} {flags}")),
             0,

@@ -39,8 +39,8 @@ fn a_step_of_lockstep_stops_it_and_the_answer_names_the_nodes_and_the_way_on() {
         let world = behind(platform, [1, 0]);
         Page(world.ask(ASK)).has_in_order(&[
             "STOP for 1.35: upgrade node w-1 first",
-            "step 1 upgrades w-1 to 1.34",
-            "Do step 1",
+            "upgrade w-1 to 1.34",
+            "Print the runbook again",
             "--exclude node/w-1",
         ]);
         assert!(!world.passes(ASK) && world.passes(&format!("{ASK} {FEWEST}")));

@@ -6,6 +6,7 @@ use super::risks::{ETCD, SERVER, cases, kubeadm_at, of};
 use super::ways_on::{kubeadm_with, stop, workers};
 use crate::cli::risks::{Dump, node};
 use crate::runbook::support::clusters::Page;
+use crate::support::objects;
 
 const LAST: &str = "Do not start the upgrade. The whole report: --details";
 
@@ -48,10 +49,40 @@ fn an_earlier_step_names_all_of_its_nodes_by_pool_and_only_the_blocking_ones_as_
     all.extend(workers("db", 2, "v1.32.1"));
     let text = stop(&kubeadm_with(all), "-t 1.36 --pool-label pool");
     text.has("STOP for 1.36: upgrade 32 nodes")
-        .has("a (6 nodes), b (6 nodes), c (6 nodes), d (6 nodes)")
-        .has("e (6 nodes)")
-        .has("db (2 nodes)")
-        .has("version-skew/kubelet-post-upgrade: 2 of 35 kubelets would be too old for 1.36 (db-1, db-2)");
+        .has("upgrade pools a, b, c, d, db and e to 1.35")
+        .has("version-skew/kubelet-post-upgrade: 2 of 35 kubelets would be too old for 1.36, in db.")
+        .lacks("step 1");
+}
+
+#[test]
+fn long_names_stand_once_and_without_their_domain_but_whole_in_flags() {
+    let name = |number| format!("ip-10-0-0-{number}.eu-west-1.compute.internal");
+    let with_old = |version| {
+        let own = |number| objects::node(&name(number), if number < 3 { version } else { "v1.35.1-eks-1" });
+        of("v1.35.1-eks-1", (1..=9).map(|it| own(it).eks_pool("web")))
+    };
+    let text = stop(&with_old("v1.32.1-eks-1"), "-t 1.36 --whole-pools=false");
+    text.has("upgrade ip-10-0-0-1, ip-10-0-0-2 to 1.35")
+        .lacks(".compute");
+    assert_eq!(text.0.matches("ip-10-0-0-1").count(), 1, "{}", text.0);
+    stop(&with_old("v1.34.1-eks-1"), "-t 1.36 --lockstep").has(&format!("--exclude node/{}", name(1)));
+}
+
+#[test]
+fn a_risk_of_an_earlier_step_is_named() {
+    let with_image = |image| {
+        let group = [("eks.amazonaws.com/nodegroup", "gpu")];
+        Dump::of(
+            "v1.34.1-eks-1",
+            ["a", "b"].map(|it| node(it, "v1.31.1-eks-1", image, &group)),
+        )
+    };
+    stop(&with_image("Amazon Linux 2"), "-t 1.35").has_in_order(&[
+        "upgrade pool gpu to 1.34",
+        "Risk in pool gpu: Amazon Linux 2 has no image after 1.32.",
+        "Print the runbook again",
+    ]);
+    stop(&with_image("Amazon Linux 2023.9.20251027"), "-t 1.35").lacks("Risk");
 }
 
 #[test]

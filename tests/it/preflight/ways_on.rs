@@ -74,7 +74,7 @@ fn up_to_three_workers_that_may_stay_are_excluded_and_more_get_the_smaller_plan(
 fn a_worker_that_is_not_ready_keeps_the_warning_about_kube_proxy() {
     let dump = kubeadm_with([node("web-1", BEHIND).switched_off(), node("web-2", RUNS)]);
     let text = stop(&dump, ASK);
-    text.has("Repair web-1, which is NotReady").has(STALL);
+    text.has("It is NotReady, so repair it first").has(STALL);
     assert_eq!(answer(&dump, &format!("{ASK} {}", way_on(&text).unwrap())), "GO");
 }
 

@@ -57,6 +57,7 @@ impl Redactor {
             nodes: it.nodes.iter().map(|name| self.redact_node_name(name)).collect(),
         };
         Extras {
+            has_unread_budgets: extras.has_unread_budgets,
             controllers: extras.controllers.iter().map(controller).collect(),
             budgets: extras
                 .budgets

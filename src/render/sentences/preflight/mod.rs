@@ -1,6 +1,7 @@
 //! The answer of `--preflight` in words. `go` has what GO leaves open, and `stop` what to do about each cause of STOP.
 
 mod go;
+mod names;
 mod stop;
 
 pub(in crate::render) use go::notes_for_passed_preflight;
@@ -30,7 +31,13 @@ pub(super) fn preflight_line(report: &Judgement, pools: &PoolsOfNodes<'_>) -> Op
     let word = answer.word();
     let clauses = match answer {
         PreflightAnswer::Go => go::clauses_for_passed_preflight(report, pools),
-        PreflightAnswer::Stop => clauses_for_failed_preflight(report, pools),
+        PreflightAnswer::Stop => {
+            let short = names::ShortNodeNames::of(report);
+            let clauses = clauses_for_failed_preflight(report, pools).into_iter();
+            clauses
+                .map(|it| it.map_texts(|text| short.shorten(text)))
+                .collect()
+        }
     };
     let target = report.target.as_ref().map(|target| target.text.as_str());
     let target = target.or(report.reached()).unwrap_or_default();
@@ -117,8 +124,11 @@ fn nodes_and_components(nodes: String, stop: &Stop<'_>, steps: &[&Step], pools: 
     let others = steps.iter().filter(|it| it.kind != StepKind::Kubelets);
     let mut parts: Vec<String> = others.map(|it| what_step_upgrades(it, pools)).collect();
     crate::lists::sort_distinct(&mut parts);
-    parts.splice(..0, (!stop.nodes.is_empty()).then_some(nodes));
-    join_with_and(&parts)
+    match (stop.nodes.is_empty(), parts.is_empty()) {
+        (true, _) => join_with_and(&parts),
+        (false, true) => nodes,
+        (false, false) => format!("{nodes}, and {}", join_with_and(&parts)),
+    }
 }
 
 /// The nodes or the component for which `--preflight` stops at this step.

@@ -1,5 +1,6 @@
 //! The lines below STOP. Each cause gets its key and its nodes, its fix, and its way on.
 
+use super::names::ShortNodeNames;
 use super::{
     advice_to_waive_unhealthy_control_plane, flags_to_plan_refused_kubelets, nodes_and_components,
     refusal_text,
@@ -9,9 +10,7 @@ use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
 use crate::lists::group_by_key_in_first_seen_order;
 use crate::plan::steps::{Reason, Step};
 use crate::render::sentences::plan::where_lagging_nodes_are_left;
-use crate::render::sentences::{
-    self, PoolsOfNodes, brief_missing_data_reason, n_more_phrase, names, numbers_as_ranges, risk,
-};
+use crate::render::sentences::{self, PoolsOfNodes, brief_missing_data_reason, n_more_phrase, names, risk};
 use crate::report::{self, FindingRow, Judgement, Mode, NodeRow, Stop, StopCause, WayOn};
 use crate::risks::{Evidence, PreflightStop, Risk, Unchecked};
 use crate::typed_words::shell_word;
@@ -20,10 +19,6 @@ pub(in crate::render) const DO_NOT_START: &str = "Do not start the upgrade.";
 
 /// How many risks or gaps of one cause get lines of their own.
 const DESCRIBED: usize = 3;
-/// Up to this number of nodes are listed by name, and more by pool.
-const NAMED_NODES: usize = 5;
-/// A fix of up to this many bytes is printed whole: five lines of a terminal.
-const LONGEST_FIX: usize = 380;
 
 pub(in crate::render) enum StopLine {
     /// The first line of a cause.
@@ -65,6 +60,7 @@ pub(in crate::render) fn lines_for_stops(report: &Judgement) -> Vec<StopLine> {
     let mut writer = StopWriter {
         report,
         pools: PoolsOfNodes::new(&report.nodes),
+        short: ShortNodeNames::of(report),
         is_told_above: stops.len() == 1 && sentences::headline_and_overflow_lines(report).1.is_empty(),
         lines: Vec::new(),
     };
@@ -84,14 +80,15 @@ pub(in crate::render::sentences) fn exclude_flags(nodes: &[String]) -> String {
 struct StopWriter<'a> {
     report: &'a Judgement,
     pools: PoolsOfNodes<'a>,
+    short: ShortNodeNames<'a>,
     /// Whether there is one cause, which the first line describes in full.
     is_told_above: bool,
     lines: Vec<StopLine>,
 }
 
 impl StopWriter<'_> {
-    fn text(&mut self, text: impl Into<String>) {
-        self.lines.push(StopLine::Text(text.into()));
+    fn text(&mut self, text: impl AsRef<str>) {
+        self.lines.push(StopLine::Text(self.short.shorten(text.as_ref())));
     }
 
     fn command(&mut self, purpose: &str, command: String) {
@@ -104,23 +101,12 @@ impl StopWriter<'_> {
             .key()
             .into_iter()
             .chain(Some(what).filter(|it| !it.is_empty()));
-        self.lines.push(StopLine::Cause(Vec::from_iter(parts).join(": ")));
+        let line = self.short.shorten(&Vec::from_iter(parts).join(": "));
+        self.lines.push(StopLine::Cause(line));
     }
 
     fn node_list(&self, nodes: &[&String]) -> String {
-        if nodes.len() <= NAMED_NODES {
-            names(nodes, NAMED_NODES)
-        } else {
-            self.pools.list_every_pool_of(nodes)
-        }
-    }
-
-    /// Writes a fix, or the first sentence of a long one.
-    fn fix(&mut self, fix: String) {
-        match fix.split_once(". ").filter(|_| fix.len() > LONGEST_FIX) {
-            Some((first, _)) => self.text(format!("{first}. Read the rest of the fix first: -o runbook")),
-            None => self.text(fix),
-        }
+        self.pools.list_without_brackets(nodes)
     }
 
     fn write_cause_and_fix(&mut self, stop: &Stop<'_>) {
@@ -148,7 +134,11 @@ impl StopWriter<'_> {
                     ),
                 });
             }
-            StopCause::EarlierSteps { steps, findings } => self.write_earlier_steps(stop, steps, findings),
+            StopCause::EarlierSteps {
+                steps,
+                findings,
+                risks,
+            } => self.write_earlier_steps(stop, steps, findings, risks),
             StopCause::SkippedMinor(first) => {
                 self.cause(stop, &format!("{first} comes first"));
                 self.text(format!(
@@ -165,7 +155,7 @@ impl StopWriter<'_> {
                 } = findings[0];
                 // The general fix says to upgrade now, which the plan cannot do yet.
                 if steps.is_empty() || !matches!(evidence, report::Evidence::Behind(_)) {
-                    self.fix(sentences::remedy(rule, evidence));
+                    self.text(sentences::remedy(rule, evidence));
                 }
             }
             StopCause::MissingData(gaps) => {
@@ -199,8 +189,11 @@ impl StopWriter<'_> {
 
     /// Writes the risks with one key. Those with the same fix share it.
     fn write_risks(&mut self, stop: &Stop<'_>, risks: &[&Risk]) {
-        let with_fixes =
-            (risks.iter().take(DESCRIBED)).map(|it| (risk::remediation_before(it, "the upgrade"), it));
+        let fix = |own| match risk::short_remediation_before(own, "the upgrade") {
+            Some(short) => format!("{short} Read the rest of the fix first: -o runbook"),
+            None => risk::remediation_before(own, "the upgrade"),
+        };
+        let with_fixes = (risks.iter().take(DESCRIBED)).map(|it| (fix(it), it));
         for (fix, sharing) in group_by_key_in_first_seen_order(with_fixes) {
             for own in &sharing {
                 let what = if self.is_told_above && risks.len() == 1 {
@@ -210,7 +203,7 @@ impl StopWriter<'_> {
                 };
                 self.cause(stop, &what);
             }
-            self.fix(fix);
+            self.text(fix);
             let verify = risk::command_to_verify_risk(sharing[0], &self.report.source.kubectl_flags);
             self.lines.extend(verify.map(StopLine::Command));
         }
@@ -225,24 +218,29 @@ impl StopWriter<'_> {
         );
         match findings {
             _ if nodes.is_empty() => title,
-            [_] => format!("{title} ({})", self.node_list(&nodes)),
+            [_] => format!("{title}: {}", self.node_list(&nodes)),
             _ => format!("{title}; in all: {}", self.node_list(&nodes)),
         }
     }
 
-    fn write_earlier_steps(&mut self, stop: &Stop<'_>, steps: &[&Step], findings: &[&FindingRow]) {
-        let numbers: Vec<usize> = steps.iter().map(|it| it.number).collect();
-        let (noun, verb) = if steps.len() == 1 {
-            ("step", "upgrades")
-        } else {
-            ("steps", "upgrade")
-        };
-        let which = format!("{noun} {}", numbers_as_ranges(&numbers));
+    /// The steps have no numbers here, because the reader may hold an older runbook, in which they differ.
+    fn write_earlier_steps(
+        &mut self,
+        stop: &Stop<'_>,
+        steps: &[&Step],
+        findings: &[&FindingRow],
+        risks: &[Risk],
+    ) {
         let all = nodes_and_components(self.node_list(&stop.nodes), stop, steps, &self.pools);
         let to = (steps.iter().all(|it| it.to == steps[0].to)).then(|| format!(" to {}", steps[0].to));
-        self.cause(stop, &format!("{which} {verb} {all}{}", to.unwrap_or_default()));
+        self.cause(stop, &format!("upgrade {all}{}", to.unwrap_or_default()));
         for (key, own) in group_by_key_in_first_seen_order(findings.iter().map(|it| (it.rule.key(), *it))) {
-            self.text(format!("{key}: {}.", self.title_with_nodes(&own)));
+            let nodes = Vec::from_iter(self.report.nodes_without_waiver(&own));
+            let part = (1..stop.nodes.len()).contains(&nodes.len());
+            let part =
+                part.then(|| format!(", in {}", self.pools.comma_separated_pools_of(&nodes, DESCRIBED)));
+            let title = sentences::title(&own[0].evidence);
+            self.text(format!("{key}: {title}{}.", part.unwrap_or_default()));
         }
         let wanted: foldhash::HashSet<&String> = stop.nodes.iter().copied().collect();
         let rows: Vec<&NodeRow> = (self.report.nodes.iter())
@@ -252,11 +250,7 @@ impl StopWriter<'_> {
             |it: &&&Step| matches!(it.reason, Reason::BeforeHop { .. } | Reason::MendToday { .. });
         match steps.iter().find(is_needed).filter(|_| stop.way_on.is_none()) {
             _ if !findings.is_empty() => {}
-            Some(step) => self.text(format!(
-                "Step {}: {}.",
-                step.number,
-                sentences::step_reason_text(&step.reason)
-            )),
+            Some(step) => self.text(format!("Reason: {}.", sentences::step_reason_text(&step.reason))),
             None => self.write_what_workers_would_lose(&rows),
         }
         let down: Vec<&String> = rows
@@ -264,16 +258,29 @@ impl StopWriter<'_> {
             .filter(|it| it.ready == Some(false))
             .map(|it| &it.name)
             .collect();
-        self.text(match down[..] {
-            [] => format!("Do {which} of the runbook first (-o runbook)."),
-            [node] => {
-                format!("Repair {node}, which is NotReady, and do {which} of the runbook (-o runbook).")
-            }
-            _ => format!(
-                "Repair {}, which are NotReady, and do {which} of the runbook (-o runbook).",
-                self.node_list(&down)
-            ),
-        });
+        for own in risks.iter().take(DESCRIBED) {
+            let place = match own.pools() {
+                _ if own.without_pool > 0 => String::new(),
+                [] => String::new(),
+                [pool] => format!(" in pool {pool}"),
+                pools => format!(" in pools {}", names(pools, DESCRIBED)),
+            };
+            self.text(format!("Risk{place}: {}.", risk::title_without_nodes(own)));
+        }
+        if risks.len() > DESCRIBED {
+            self.text(format!(
+                "The runbook has {}.",
+                n_more_phrase(risks.len() - DESCRIBED, "risk")
+            ));
+        }
+        match down[..] {
+            [] => {}
+            [_] if rows.len() == 1 => self.text("It is NotReady, so repair it first."),
+            _ if down.len() == rows.len() => self.text("They are NotReady, so repair them first."),
+            [node] => self.text(format!("Repair {node}, which is NotReady.")),
+            _ => self.text(format!("Repair {}, which are NotReady.", self.node_list(&down))),
+        }
+        self.text("Print the runbook again for the commands (-o runbook).");
         let stalls = |row: &&NodeRow| {
             row.ready == Some(false)
                 && row
@@ -298,9 +305,9 @@ impl StopWriter<'_> {
             && !workers.is_empty()
         {
             let who = match workers.len() {
-                count if count < rows.len() => self.node_list(&workers),
-                1 => "it".to_owned(),
-                _ => "them".to_owned(),
+                count if count < rows.len() => "the workers among them",
+                1 => "it",
+                _ => "them",
             };
             self.text(format!(
                 "The upgrade would leave {who} {}.",

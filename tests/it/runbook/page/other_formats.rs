@@ -47,7 +47,7 @@ fn mixed_eks() -> Cluster {
 
 #[test]
 fn the_formats_agree_on_every_platform() {
-    let more = r"up to \d+ more node \w+ (in the same pools|where nodes follow)";
+    let more = r"up to \d+ more node \w+ in the same pools|may replace \d+ nodes?";
     let costs = r"can be rolled back( \(if your platform)?|may be final";
     let platforms = MANAGED
         .into_iter()
@@ -60,7 +60,7 @@ fn the_formats_agree_on_every_platform() {
             for view in &all {
                 assert_eq!(found(more, view), found(more, &runbook), "{}", view.0);
                 assert_eq!(found("Not checked: removed APIs", view).len(), 1, "{}", view.0);
-                if runbook.joined().contains("where nodes follow") {
+                if runbook.joined().contains("may replace") {
                     view.lacks("nodes stay older");
                     let older = found(r"\S+ still run older", &runbook);
                     assert!(older.iter().all(|it| it.starts_with("may ")), "{}", runbook.0);
@@ -110,12 +110,12 @@ fn each_item_before_the_steps_is_an_instruction() {
 fn only_nodes_that_may_move_too_are_counted_and_may_stay() {
     for view in views(&mixed_eks(), "-t 1.35") {
         view.has("up to 2 more node upgrades in the same pools")
-            .has("up to 3 more node upgrades where nodes follow the control plane")
+            .has("Karpenter may replace 3 nodes after the control plane upgrade")
             .has("All 6 nodes may stay older");
     }
     views(&of("karpenter"), "-t 1.35")[0]
         .lacks("PLAN")
-        .has("up to 2 more");
+        .has("Karpenter may replace 2 nodes");
     for view in &views(&of("eks"), "-t 1.35")[1..] {
         view.lacks("more node").has("All 2 nodes stay older");
     }
@@ -154,7 +154,7 @@ fn the_full_screen_says_the_same() {
     };
     details(&mixed_eks(), "1.35", 0)
         .has("up to 2 more")
-        .has("up to 3 more")
+        .has("Karpenter may replace 3 nodes")
         .has("may still run older");
     details(&of("eks"), "1.35", 1)
         .has("can be rolled back")

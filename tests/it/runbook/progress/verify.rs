@@ -378,3 +378,23 @@ fn the_older_nodes_are_counted_also_without_pods() {
         assert_eq!(line.contains("1 of 2 nodes is below 1.34"), is_older, "{line}");
     }
 }
+
+#[test]
+fn a_cordon_that_leaves_room_follows_the_line_that_done_has_without_it() {
+    use crate::runbook::support::clusters::{cluster, node};
+    for (version, ending) in [
+        ("v1.34.3", "all 3 nodes run 1.34"),
+        ("v1.33.3", "Their plan: --finish-nodes"),
+    ] {
+        let line = |last| {
+            let nodes = [node("a", version), node("b", version), last];
+            cluster("v1.34.3", nodes).first_line("-t 1.34 --verify")
+        };
+        let plain = line(node("c", version));
+        assert!(plain.starts_with("DONE") && plain.ends_with(ending), "{plain}");
+        assert_eq!(
+            line(node("c", version).cordoned()),
+            format!("{plain}; c is cordoned")
+        );
+    }
+}
