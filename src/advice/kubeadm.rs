@@ -194,34 +194,27 @@ fn note_refusal_of_old_kubelets(
     script: &mut RunbookWriter,
     step: &Step,
 ) {
-    let (oldest, is_strict) = (
-        kubeadm::oldest_kubelet_accepted(step.to),
-        step.to <= kubeadm::LAST_STRICT_MINOR,
-    );
-    let reported = |node: usize| cluster.node(node).kubelet.raw.as_deref();
-    let refused_today =
-        (0..cluster.inventory.nodes.len()).filter(|&it| kubeadm::refuses_kubelet(reported(it), step.to));
-    // Whoever accepts the refusal of a node leaves it as it is, whatever the plan says.
-    let (forced, open): (Vec<usize>, Vec<usize>) =
-        refused_today.partition(|&node| script.forced_nodes.contains(&cluster.node(node).name));
-    let (unplanned, mut old): (Vec<usize>, Vec<usize>) = open.into_iter().partition(|&node| {
-        cluster.node(node).virtual_node.is_some() || kubeadm::parse_kubelet_minor(reported(node)).is_none()
-    });
-    if is_strict && step.kind == StepKind::Hop && step.from < step.to {
-        if old
-            .drain(..)
-            .any(|node| cluster.node_has_not_reached(node, step.from))
-        {
-            draft.add_note(kubeadm::REFUSES_OLD_KUBELETS, [("from", step.from.to_string())]);
-        }
-    } else {
-        // The checks before the steps name the excluded nodes that are too old by the policy, but not by the strict limit.
-        old.retain(|&node| {
-            (is_strict || !cluster.node(node).excluded)
-                && (cluster.kubelet_minor_after_planned_steps(node)).is_some_and(|own| own < oldest)
-        });
+    let Some(refusal) = script.refusals.iter().find(|it| it.step == step.number) else {
+        return;
+    };
+    let (oldest, is_strict) = (refusal.oldest_accepted, step.to <= kubeadm::LAST_STRICT_MINOR);
+    let [mut planned, mut workers, mut servers, mut unplanned, mut forced] = Default::default();
+    for own in &refusal.nodes {
+        let list: &mut Vec<usize> = match cluster.node(own.index) {
+            _ if own.is_forced => &mut forced,
+            node if own.is_unparsable || node.virtual_node.is_some() => &mut unplanned,
+            _ if own.is_upgraded_before => continue,
+            _ if is_strict && step.kind == StepKind::Hop && step.from < step.to => &mut planned,
+            // The checks before the steps name the excluded nodes that are too old by the policy, but not by the strict limit.
+            node if node.excluded && !is_strict => continue,
+            node if node.is_control_plane_or_etcd_host() => &mut servers,
+            _ => &mut workers,
+        };
+        list.push(own.index);
     }
-    let (servers, workers): (Vec<usize>, _) = old.into_iter().partition(|&node| cluster.is_server(node));
+    if !planned.is_empty() {
+        draft.add_note(kubeadm::REFUSES_OLD_KUBELETS, [("from", step.from.to_string())]);
+    }
     for (note, word, nodes) in [
         (kubeadm::REFUSES_WORKERS, "workers", workers),
         (kubeadm::REFUSES_SERVERS, "servers", servers),

@@ -133,6 +133,12 @@ pub(crate) enum EtcdPatchBy {
     Kubespray(Minor),
 }
 
+impl EtcdPatchBy {
+    pub(crate) const fn sets_tag(self) -> bool {
+        matches!(self, Self::TagBefore(_) | Self::TagInStep)
+    }
+}
+
 /// The minor upgrades of etcd in a step for which a member may lack the required patch of its current minor, each with the
 /// way to install that patch.
 pub(crate) type EtcdPatches = Vec<(&'static EtcdUpgrade, EtcdPatchBy)>;

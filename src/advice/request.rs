@@ -1,8 +1,7 @@
 //! What the user asked for, as far as the advice needs it besides the plan.
 
-use std::collections::BTreeSet;
-
 use crate::hints::TypedChoices;
+use crate::plan::refusal::Refusal;
 use crate::plan::rest::TargetProgress;
 use crate::plan::steps::{Plan, StepKind};
 use crate::run_flags::RunFlags;
@@ -18,8 +17,7 @@ pub(crate) struct RunbookRequest<'a> {
     pub(crate) choices: &'a TypedChoices,
     /// Whether the preflight check would stop because required data was not read.
     pub(crate) lacks_data: bool,
-    /// The nodes for which a waiver accepts that kubeadm refuses their version.
-    pub(crate) forced_nodes: &'a BTreeSet<String>,
+    pub(crate) refusals: &'a [Refusal],
     /// The nodes that lack a kube-proxy, and so fail the closing check.
     pub(crate) without_kube_proxy: Vec<String>,
 }

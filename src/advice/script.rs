@@ -17,6 +17,7 @@ use super::words::{self, CommonPlaceholder};
 use crate::hints::Choice;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
+use crate::plan::refusal::Refusal;
 use crate::plan::steps::{Direction, Plan};
 use crate::platforms::{OperatorInput, PlatformSpec, TaskPurpose, TaskScope, TaskTemplate, general};
 use crate::policy::goal::TargetVersion;
@@ -54,8 +55,7 @@ pub(super) struct RunbookWriter {
     pub(super) access: ClusterAccess,
     /// The flags with which the preflight check selects this runbook's plan.
     flags_of_plan: RunFlags,
-    /// The nodes for which a waiver accepts that kubeadm refuses their version.
-    pub(super) forced_nodes: BTreeSet<String>,
+    pub(super) refusals: Vec<Refusal>,
     /// The values of placeholders that the kubeconfig, the nodes or the flags show, such as `{cluster}` and `{region}`.
     shown: BTreeMap<&'static str, String>,
     releases: ReleaseChooser,
@@ -103,7 +103,7 @@ impl RunbookWriter {
             platform: cluster.platform,
             access: access.clone(),
             flags_of_plan: request.flags_of_plan.clone(),
-            forced_nodes: request.forced_nodes.clone(),
+            refusals: request.refusals.to_vec(),
             shown,
             releases: ReleaseChooser::new(inventory, goal),
             conditions,

@@ -217,7 +217,7 @@ impl Agent {
         Ok(FinishedCheck {
             client,
             version,
-            is_upgrading: reports.any(|report| report.control_plane.oldest != report.control_plane.newest),
+            is_upgrading: reports.any(|report| report.control_plane.is_upgrade_under_way()),
             gaps: judged
                 .iter()
                 .flat_map(JudgedTarget::missing_required_data)

@@ -7,7 +7,7 @@ use foldhash::HashSet;
 use super::component::{Component, Instance};
 use super::details::PodAndOperatorDetails;
 use super::extras::Extras;
-use super::gap::{Gap, UnreadPod};
+use super::gap::{Gap, GapReason, UnreadPod};
 use super::node::{KubeProxy, Node, NodeStanding, VirtualNode};
 use super::observed::{Connections, Origin};
 use super::platform::{Detected, Platform};
@@ -142,9 +142,13 @@ impl Inventory {
         instances.any(|it| it.component == Component::KubeApiserver && it.node.is_some())
     }
 
-    /// Whether this is a vcluster with only fake Nodes. No kubelet talks to it, so there is none to check.
-    pub(crate) fn has_only_fake_nodes(&self) -> bool {
-        !self.nodes.is_empty() && (self.nodes.iter()).all(|it| it.virtual_node == Some(VirtualNode::Vcluster))
+    /// Why no node is checked, if that is a gap. It is none in a vcluster with only fake Nodes, to which no kubelet talks.
+    pub(crate) fn gap_if_no_node_is_judged(&self) -> Option<GapReason> {
+        let is_fake = !self.nodes.is_empty()
+            && (self.nodes.iter()).all(|it| it.virtual_node == Some(VirtualNode::Vcluster));
+        (!is_fake && !self.nodes.iter().any(Node::is_judged)).then(|| GapReason::NoNodeToJudge {
+            excluded: self.nodes.iter().any(|node| node.excluded),
+        })
     }
 
     /// Whether a provider runs the control plane.

@@ -40,7 +40,11 @@ pub(super) fn add_gaps_derived_from_inventory(inventory: &mut Inventory) {
 /// are not included.
 pub(super) fn derive_gaps_from_inventory(inventory: &Inventory) -> Vec<Gap> {
     let mut reasons = Vec::new();
-    reasons.extend(gap_if_all_nodes_virtual_or_excluded(inventory));
+    reasons.extend(
+        inventory
+            .gap_if_no_node_is_judged()
+            .filter(|_| !inventory.nodes.is_empty()),
+    );
     reasons.extend(gap_for_unknown_kubelet_versions(inventory));
     reasons.extend(gaps_for_unknown_pod_versions(inventory));
     reasons.extend(gap_if_apiserver_version_unknown(inventory));
@@ -48,13 +52,6 @@ pub(super) fn derive_gaps_from_inventory(inventory: &Inventory) -> Vec<Gap> {
     reasons.extend(gap_for_apiserver_nodes_at_older_minor(inventory));
     reasons.extend(gaps_for_missing_manager_or_scheduler(inventory));
     reasons.into_iter().map(Gap::of).collect()
-}
-
-fn gap_if_all_nodes_virtual_or_excluded(inventory: &Inventory) -> Option<GapReason> {
-    let is_none = !inventory.nodes.is_empty() && !inventory.nodes.iter().any(Node::is_judged);
-    (is_none && !inventory.has_only_fake_nodes()).then(|| GapReason::NoNodeToJudge {
-        excluded: inventory.nodes.iter().any(|node| node.excluded),
-    })
 }
 
 fn gap_for_unknown_kubelet_versions(inventory: &Inventory) -> Option<GapReason> {

@@ -32,7 +32,7 @@ impl AdviceAndRiskInputs<'_> {
             flags_of_plan: plan_options.without_rollout(self.inventory).as_flags(),
             choices: &options.choices,
             lacks_data: self.is_incomplete && !options.question.allow_incomplete,
-            forced_nodes: self.assessment.accepted.forced_nodes(),
+            refusals: self.refusals,
             without_kube_proxy: self.nodes_to_warn_of_missing_kube_proxy(plans),
         };
         let mut access =

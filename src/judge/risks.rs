@@ -9,6 +9,7 @@ use super::progress::UpgradeProgress;
 use crate::advice::Advice;
 use crate::inventory::Inventory;
 use crate::inventory::runs::ClusterHealth;
+use crate::plan::refusal::Refusal;
 use crate::platforms::{PlatformSpec, UserPodPlacement};
 use crate::policy::assessment::Assessment;
 use crate::policy::target::{TargetAsked, TargetKind};
@@ -22,6 +23,7 @@ pub(super) struct AdviceAndRiskInputs<'a> {
     pub(super) options: &'a Options,
     pub(super) assessment: &'a Assessment,
     pub(super) progress: &'a UpgradeProgress,
+    pub(super) refusals: &'a [Refusal],
     /// Whether a version that the verdict needs could not be read, even if `--assume` supplies it.
     pub(super) is_incomplete: bool,
 }

@@ -12,7 +12,7 @@ use crate::inventory::gap::Gap;
 use crate::inventory::{Inventory, assumption, filling, gaps};
 use crate::plan::rest::TargetProgress;
 use crate::plan::steps::Step;
-use crate::plan::walk;
+use crate::plan::{refusal, walk};
 use crate::policy::goal::TargetVersion;
 use crate::policy::rules::rollout;
 use crate::policy::{self, platforms};
@@ -113,8 +113,8 @@ impl ClusterToJudge {
             assessment,
             flags,
         );
-        let refused = report::nodes_that_kubeadm_refuses(&inventory, plans.plan_including_patch_steps());
-        assessment.accepted.apply_waivers_to_refusal(&refused);
+        let whole_plan = plans.plan_including_patch_steps();
+        let refusals = refusal::of_steps(whole_plan, &inventory, &mut assessment.accepted);
         let expects = options.expected_progress();
         let progress = UpgradeProgress::from_remaining_work_and_findings(
             rest,
@@ -130,6 +130,7 @@ impl ClusterToJudge {
             options,
             assessment: &assessment,
             progress: &progress,
+            refusals: &refusals,
             is_incomplete: is_read_in_part || assessment.gaps.iter().any(Gap::is_required_and_hides_versions),
         };
         let advice = known.advice_for_steps(&plans, &policy, &self.source, self.cluster_entry);
@@ -200,9 +201,8 @@ impl ClusterToJudge {
             as_read: as_read.flatten(),
             read_at: self.read_at,
         };
-        Ok(judgement
-            .with_preflight_decided(options.is_upgrade_preflight(), options.question.waivers.today)
-            .with_gate_decided())
+        let (is_asked, today) = (options.is_upgrade_preflight(), options.question.waivers.today);
+        Ok((judgement.with_preflight_decided(&refusals, is_asked, today)).with_gate_decided())
     }
 }
 

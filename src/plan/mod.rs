@@ -13,6 +13,7 @@
 //! | `needed` | decides whether a goal gets a plan |
 //! | `finish` | places the rest of an interrupted control plane step |
 //! | `patch` | adds the steps that install a patch, which need no search |
+//! | `refusal` | finds the Nodes for which kubeadm refuses a step |
 //! | [`path`] | shows what each hop would mean if no node moved |
 //! | [`rollback`] | orders the way down by one minor, which needs no search |
 //! | [`walk`] | gives the cluster after some steps |
@@ -69,6 +70,7 @@ mod options;
 pub(crate) mod patch;
 pub mod path;
 mod problem;
+pub(crate) mod refusal;
 pub(crate) mod rest;
 pub mod rollback;
 mod search;

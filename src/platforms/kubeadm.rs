@@ -101,12 +101,6 @@ pub(crate) fn parse_kubelet_minor(reported: Option<&str>) -> Option<u64> {
     (version.ok().map(|it| it.minor)).or_else(|| text.strip_prefix("1.")?.parse().ok())
 }
 
-/// Whether `kubeadm upgrade apply` refuses to go to a minor beside a Node that reports this kubelet version. It reads every
-/// Node, and only `--force` overrides that.
-pub(crate) fn refuses_kubelet(reported: Option<&str>, to: Minor) -> bool {
-    parse_kubelet_minor(reported).is_none_or(|own| own < oldest_kubelet_accepted(to).number().into())
-}
-
 pub(crate) static HOSTS: NodeUpgrader = NodeUpgrader {
     name: "kubeadm host",
     // A vendor's build of the kubelet does not come from the packages of Kubernetes.

@@ -185,14 +185,11 @@ fn reason_for_first_missing_data(inventory: &Inventory, apiservers: Option<Apise
             names: names.into_iter().collect(),
         });
     }
-    let judged = || inventory.nodes.iter().filter(|node| node.is_judged());
-    if judged().next().is_none() && !inventory.has_only_fake_nodes() {
-        return Some(GapReason::NoNodeToJudge {
-            excluded: inventory.nodes.iter().any(|node| node.excluded),
-        });
+    if let Some(gap) = inventory.gap_if_no_node_is_judged() {
+        return Some(gap);
     }
-    let mut nodes: Vec<(String, Option<String>)> = judged()
-        .filter(|node| node.kubelet.version.is_none())
+    let mut nodes: Vec<(String, Option<String>)> = (inventory.nodes.iter())
+        .filter(|node| node.is_judged() && node.kubelet.version.is_none())
         .map(|node| (node.name.clone(), node.kubelet.raw.clone()))
         .collect();
     nodes.sort();

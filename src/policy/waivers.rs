@@ -139,7 +139,6 @@ pub struct Acceptance {
     pub waivers: Vec<Accepted>,
     pub(crate) index: WaiverIndex,
     covered: BTreeMap<String, Coverage>,
-    forced_nodes: BTreeSet<String>,
 }
 
 /// The key with which a waiver accepts that kubeadm refuses an upgrade.
@@ -244,32 +243,26 @@ impl Acceptance {
             waivers,
             index,
             covered,
-            forced_nodes: BTreeSet::new(),
         }
     }
 
-    /// Applies the waivers with the key [`STEP_REFUSED`] to the nodes for which kubeadm refuses a step.
-    pub(crate) fn apply_waivers_to_refusal(&mut self, refused_nodes: &[String]) {
+    /// Applies the waivers with the key [`STEP_REFUSED`] to the nodes for which kubeadm refuses a step, and returns those that
+    /// they cover.
+    pub(crate) fn apply_waivers_to_refusal(&mut self, refused_nodes: &[String]) -> BTreeSet<String> {
         if refused_nodes.is_empty() {
-            return;
+            return BTreeSet::new();
         }
         let (own, mut matching) = (
             self.index.candidates_for_risk(STEP_REFUSED),
             WaiverMatcher::of(&mut self.waivers),
         );
-        let Coverage { is_whole, nodes } =
-            matching.record_matches_and_return_coverage(&own, refused_nodes, &[]);
+        let covered = matching.record_matches_and_return_coverage(&own, refused_nodes, &[]);
         matching.write_matches_into_waivers();
-        self.forced_nodes = if is_whole {
+        if covered.is_whole {
             refused_nodes.iter().cloned().collect()
         } else {
-            nodes
-        };
-    }
-
-    /// The nodes for which a waiver accepts that kubeadm refuses their version.
-    pub(crate) const fn forced_nodes(&self) -> &BTreeSet<String> {
-        &self.forced_nodes
+            covered.nodes
+        }
     }
 
     /// Whether all of the finding is accepted, so that the gate ignores it.

@@ -281,7 +281,7 @@ pub(crate) fn write_risk_explanation(
     writeln!(out, "{}  risk\n", theme.colorize(check.key, Paint::Strong))?;
     let preflight = match check.preflight {
         PreflightRule::ForAll(PreflightStop::Always) => "It stops --preflight in any step.".to_owned(),
-        PreflightRule::ForAll(PreflightStop::AnyUpgrade | PreflightStop::OwnUpgrade) => {
+        PreflightRule::ForAll(PreflightStop::AnyUpgrade | PreflightStop::OwnUpgrade(_)) => {
             "It stops --preflight for the control plane upgrade whose step it concerns, unless that is under way."
                 .to_owned()
         }

@@ -4,7 +4,8 @@
 use std::collections::BTreeSet;
 
 use super::judgement::Judgement;
-use super::{Evidence, Refusal, Verdict};
+use super::{Evidence, Verdict};
+use crate::plan::refusal::Refusal;
 use crate::platforms::{Offered, WayBack};
 use crate::risks::{PreflightStop, Risk};
 

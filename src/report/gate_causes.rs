@@ -2,8 +2,8 @@
 
 use super::judgement::{ExpectedProgress, Judgement, UpgradeOutcome};
 use super::model::{FindingRow, Report};
-use super::preflight::Refusal;
 use crate::inventory::gap::Gap;
+use crate::plan::refusal::Refusal;
 use crate::plan::rest::TargetProgress;
 use crate::plan::steps::{Reason, Step};
 use crate::policy::evidence::{Evidence, Path};
@@ -97,12 +97,17 @@ impl Judgement {
             .iter()
             .filter(move |gap| of_gaps.fails_on_gap(gap));
         let risks = self.risks.iter().filter(|risk| risk.fails_gate());
+        let refusal = self
+            .preflight
+            .refusal
+            .as_ref()
+            .filter(|_| self.preflight.is_asked);
         let are_all_leaving = left.is_none() && rest.is_some_and(|rest| rest.is_all_leaving);
         (left.map(GateFailureCause::Left).into_iter())
             .chain(are_all_leaving.then_some(GateFailureCause::AllLeaving))
             .chain(findings.map(GateFailureCause::Finding))
             .chain(self.step_that_stops_preflight().map(GateFailureCause::StepFirst))
-            .chain(self.refusal_that_stops_preflight().map(GateFailureCause::Refused))
+            .chain(refusal.map(GateFailureCause::Refused))
             .chain(gaps.map(GateFailureCause::Gap))
             .chain(unknown.map(GateFailureCause::UnknownPatch))
             .chain(risks.map(GateFailureCause::Risk))

@@ -39,6 +39,4 @@ pub use model::{
     ControlPlane, FindingRow, InstanceRow, Mode, NodeRow, OutToday, PolicyInForce, PoolRow, ProxyRow,
     ReadVersion, Report, Source, StrayProxy, Summary,
 };
-pub(crate) use preflight::{
-    Preflight, PreflightAnswer, Refusal, Stop, StopCause, WayOn, nodes_that_kubeadm_refuses,
-};
+pub(crate) use preflight::{Preflight, PreflightAnswer, Stop, StopCause, WayOn};

@@ -138,7 +138,7 @@ impl Report {
             GateFailureCause::Risk(risk) => (self.waiver_index.candidates_for_risk(risk.key()))
                 .positions_of_waivers_for_any_of(&risk.open_nodes, &risk.disruption_budget_names()),
             GateFailureCause::Refused(own) => (self.waiver_index.candidates_for_risk(STEP_REFUSED))
-                .positions_of_waivers_for_any_of(&own.nodes, &[]),
+                .positions_of_waivers_for_any_of(own.names(), &[]),
             _ => BTreeSet::new(),
         });
         places.collect()

@@ -4,6 +4,7 @@
 use super::last_minor;
 use super::risk::{
     CgroupEvidence, Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source,
+    WaiverCase,
 };
 use crate::inventory::Node;
 use crate::inventory::labels::ACK_CGROUP;
@@ -21,7 +22,14 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           Debian up to 10, Fedora up to 30, Ubuntu up to 21.04, Red Hat Enterprise Linux and its rebuilds up to 8, SUSE \
           Linux Enterprise Server up to 15 SP5, and any kernel below 4.15.",
     remedy: "Run 'stat -fc %T /sys/fs/cgroup/' on the node. If it prints tmpfs, move the node to cgroup v2 first.",
-    preflight: PreflightRule::ForAll(PreflightStop::OwnUpgrade),
+    preflight: PreflightRule::ByEvidence {
+        condition: "for the control plane upgrade whose step it concerns, unless that is under way",
+        stop: |evidence| {
+            let is_shown =
+                matches!(evidence, Evidence::CgroupV1 { sign, .. } if *sign == CgroupEvidence::Label);
+            PreflightStop::OwnUpgrade((!is_shown).then_some(WaiverCase::UnseenFix))
+        },
+    },
     sources: || {
         let installers = platforms::ALL
             .iter()

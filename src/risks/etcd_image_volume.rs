@@ -1,6 +1,8 @@
 //! `control-plane/etcd-image-volume`: kOps mounts etcd in a way that the containerd of a host's image may not support.
 
-use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source};
+use super::risk::{
+    Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source, WaiverCase,
+};
 use crate::inventory::os_image::{OperatingSystem, OsOrKernelVersion};
 use crate::inventory::version::Minor;
 use crate::platforms::kops;
@@ -15,7 +17,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           cluster shows neither that field nor the release of kOps: if you use an older kOps, or up to kOps 1.36 set \
           that field below 2.1, accept the risk with a waiver.",
     remedy: "First give the instance groups of the control plane an image with containerd 2.1 or newer.",
-    preflight: PreflightRule::ForAll(PreflightStop::OwnUpgrade),
+    preflight: PreflightRule::ForAll(PreflightStop::OwnUpgrade(Some(WaiverCase::UnseenFix))),
     sources: || SOURCES.to_vec(),
     find: find_etcd_image_volume_risks,
 };

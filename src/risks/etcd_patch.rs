@@ -3,7 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext};
+use super::risk::{
+    Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, WaiverCase,
+};
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{InstanceSource, Node};
@@ -28,8 +30,12 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
     preflight: PreflightRule::ByEvidence {
         condition: "only before etcd 3.6, whose failure has been seen, and not while the upgrade is under way",
         stop: |evidence| match evidence {
-            Evidence::EtcdPatch { etcd, .. } if etcd.upgrade.has_failed => PreflightStop::OwnUpgrade,
-            Evidence::KubeadmEtcd { upgrade, .. } if upgrade.has_failed => PreflightStop::OwnUpgrade,
+            Evidence::EtcdPatch { etcd, is_guess, .. } if etcd.upgrade.has_failed => {
+                PreflightStop::OwnUpgrade(is_guess.then_some(WaiverCase::OtherDatastore))
+            }
+            Evidence::KubeadmEtcd { upgrade, patch, .. } if upgrade.has_failed => {
+                PreflightStop::OwnUpgrade(patch.sets_tag().then_some(WaiverCase::UnseenFixInCommands))
+            }
             _ => PreflightStop::Never,
         },
     },

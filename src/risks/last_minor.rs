@@ -32,7 +32,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
         condition: "for the control plane upgrade whose step it concerns, unless that is under way. A worker of Talos \
                     stops it only if talosctl checks the workers: the plan upgrades all nodes, each runs Talos, and none \
                     is excluded",
-        stop: |_| PreflightStop::OwnUpgrade,
+        stop: |_| PreflightStop::OwnUpgrade(None),
     },
     sources: || {
         let ends = platforms::ALL.iter().flat_map(|spec| spec.image_ends);

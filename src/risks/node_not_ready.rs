@@ -29,7 +29,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
         condition: "only if no node is Ready, or the platform refuses the upgrade, unless that is under way",
         stop: |evidence| match evidence {
             Evidence::NotReady(NotReady::All) => PreflightStop::AnyUpgrade,
-            Evidence::NotReady(NotReady::RefusedBy(_)) => PreflightStop::OwnUpgrade,
+            Evidence::NotReady(NotReady::RefusedBy(_)) => PreflightStop::OwnUpgrade(None),
             _ => PreflightStop::Never,
         },
     },

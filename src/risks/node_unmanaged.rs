@@ -13,7 +13,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
     preflight: PreflightRule::ByEvidence {
         condition: "only for a control plane node, unless the upgrade is under way",
         // Only with such a node does the risk concern the control plane's step.
-        stop: |_| PreflightStop::OwnUpgrade,
+        stop: |_| PreflightStop::OwnUpgrade(None),
     },
     sources: || {
         let own = platforms::ALL.iter().filter_map(|spec| spec.foreign_node_hint);

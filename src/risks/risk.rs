@@ -51,10 +51,23 @@ pub(crate) enum PreflightStop {
     Always,
     /// Any upgrade that has not begun.
     AnyUpgrade,
-    /// The upgrade whose step it concerns, if that has not begun.
-    OwnUpgrade,
+    /// The upgrade whose step it concerns, if that has not begun. Without a case for a waiver, the only way on is the fix.
+    OwnUpgrade(Option<WaiverCase>),
     /// The risk only delays a step, or is cured after it.
     Never,
+}
+
+/// When it is right to go on with a waiver, which STOP then prints.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum WaiverCase {
+    /// The cluster looks the same after the fix, as with a boot option.
+    UnseenFix,
+    /// The same for a fix that changes the commands of the runbook.
+    UnseenFixInCommands,
+    /// That the platform runs etcd is a guess, which may be wrong.
+    OtherDatastore,
+    /// The operator overrides kubeadm's refusal.
+    Force,
 }
 
 /// The facts in a cluster that show a risk. Nodes with equal evidence share one risk.

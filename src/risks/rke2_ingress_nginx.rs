@@ -10,7 +10,7 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
            pod that has ended or is being deleted does not count, and neither does an ingress-nginx that you installed.",
     why: "RKE2 1.38 no longer has ingress-nginx, and its manual says that the upgrade fails for a cluster that still uses it.",
     remedy: REMEDY,
-    preflight: PreflightRule::ForAll(PreflightStop::OwnUpgrade),
+    preflight: PreflightRule::ForAll(PreflightStop::OwnUpgrade(None)),
     sources: || vec![SOURCE],
     find: find_ingress_nginx,
 };

@@ -54,7 +54,7 @@ pub(in crate::render) fn verdict_line_fields(report: &Judgement) -> Vec<String> 
     if report.preflight_answer().is_some() || report.verify_answer().is_some() {
         vec![unshortened_headline(report), cluster(&report.source)]
     } else {
-        verdict::verdict_fields(report)
+        verdict::verdict_fields(report, 0)
     }
 }
 

@@ -171,7 +171,7 @@ fn phrase_for_findings_without_waiver(report: &Report, failing: &[&FindingRow]) 
 /// kube-apiservers differ.
 pub(crate) fn flags_to_plan_fixing_current_skew(report: &Judgement) -> Option<String> {
     let plane = &report.control_plane;
-    let minor = plane.oldest.filter(|_| plane.oldest == plane.newest)?;
+    let minor = plane.oldest.filter(|_| !plane.is_upgrade_under_way())?;
     let today = report
         .findings
         .iter()
@@ -199,7 +199,7 @@ fn advice_to_replace_newer_workers(report: &Judgement) -> Option<String> {
     let plane = &report.control_plane;
     let minor = plane
         .oldest
-        .filter(|_| plane.oldest == plane.newest && report.target.is_none())?;
+        .filter(|_| !plane.is_upgrade_under_way() && report.target.is_none())?;
     let newer = report.findings.iter().filter(|it| {
         matches!(it.evidence, Evidence::Newer(_))
             && it.evidence.cloud_manager_if_platform_picks_version().is_none()

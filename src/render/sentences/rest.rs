@@ -67,9 +67,9 @@ pub(in crate::render) fn note_on_nodes_not_included_in_upgrade(report: &Judgemen
 pub(in crate::render) fn note_on_nodes_left_for_later_plan(report: &Judgement) -> Option<String> {
     let nodes = report.advice().postponed;
     (nodes > 0).then(|| {
-        let when = match super::preflight::flags_to_plan_refused_kubelets(report) {
-            Some(flags) => {
-                format!("kubeadm refuses the patch until the oldest are upgraded. Plan that first: {flags}")
+        let when = match report.preflight.target_for_refused {
+            Some(to) => {
+                format!("kubeadm refuses the patch until the oldest are upgraded. Plan that first: --target {to} --allow-reached")
             }
             None => "Ask again once the control plane has the patch.".to_owned(),
         };

@@ -13,31 +13,22 @@ use crate::report::{Assumed, Excluded, Judgement, OutToday, Report, Severity, Su
 pub(crate) const SCOPE: &str =
     "only version skew is checked; removed APIs, webhooks and add-ons are not checked";
 
-const NO_NODE_FIRST: &str = "no node must be upgraded first";
-
 /// The verdict line of `-q` and `summary.text`. Programs read it, so its words must not change.
 ///
 /// Its fields are the verdict, the cluster, what must be upgraded first, what is out of policy today, what was not assessed,
 /// what is hypothetical, and last the problems that the verdict does not cover, such as a NotReady node. Without a target it
 /// is only about today.
 pub fn verdict(report: &Judgement) -> String {
-    verdict_fields(report).join(" · ")
+    verdict_fields(report, 0).join(" · ")
 }
 
 /// The fields of the verdict line in a document for people, which must agree with the first steps of its plan.
 pub(in crate::render) fn verdict_fields_for_people(report: &Judgement) -> Vec<String> {
-    let (first, judged) = (
-        report.nodes_that_plan_begins_with().len(),
-        report.summary().judged,
-    );
-    let by_plan = |field: String| match first {
-        1.. if field == NO_NODE_FIRST => format!("the plan begins with {}", of(first, judged, "node")),
-        _ => field,
-    };
-    verdict_fields(report).into_iter().map(by_plan).collect()
+    verdict_fields(report, report.nodes_that_plan_begins_with().len())
 }
 
-pub(super) fn verdict_fields(report: &Judgement) -> Vec<String> {
+/// `planned_first` counts the nodes that the plan begins with, which are named if the policy needs no node first.
+pub(super) fn verdict_fields(report: &Judgement, planned_first: usize) -> Vec<String> {
     let now = || Some(today(report));
     let (head, today) = match (target(report), report.in_policy) {
         (Some(target), _) => {
@@ -56,7 +47,7 @@ pub(super) fn verdict_fields(report: &Judgement) -> Vec<String> {
         Some(format!("{head} by version skew")),
         Some(cluster(&report.source)),
         blocking_controllers_and_scheduler_text(report),
-        nodes_to_upgrade_first_text(report),
+        nodes_to_upgrade_first_text(report, planned_first),
         today,
         missing_data_counts_text(report).map(|missing| format!("not assessed: {missing}")),
         labelled_list(
@@ -85,7 +76,7 @@ fn blocking_controllers_and_scheduler_text(report: &Report) -> Option<String> {
 
 /// The part of the verdict line that counts the nodes to upgrade before the control plane reaches the target: "2 of 5
 /// nodes must be upgraded first".
-fn nodes_to_upgrade_first_text(report: &Report) -> Option<String> {
+fn nodes_to_upgrade_first_text(report: &Report, planned_first: usize) -> Option<String> {
     let Summary {
         nodes: _,
         judged,
@@ -108,7 +99,8 @@ fn nodes_to_upgrade_first_text(report: &Report) -> Option<String> {
         ),
         // After the field about a component that must be upgraded first, "no node" would seem to contradict it.
         (0, 0) if !report.managers_blocking_target().is_empty() => return None,
-        (0, 0) => NO_NODE_FIRST.to_owned(),
+        (0, 0) if planned_first > 0 => format!("the plan begins with {}", of(planned_first)),
+        (0, 0) => "no node must be upgraded first".to_owned(),
         (nodes, 0) => format!("{} must be upgraded first", of(nodes)),
         (0, proxies) => format!("kube-proxy of {} must be updated first", of(proxies)),
         (nodes, proxies) => format!(

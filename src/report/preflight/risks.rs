@@ -13,7 +13,7 @@ impl Judgement {
             PreflightStop::Never => None,
             _ if self.control_plane.is_upgrade_under_way() => None,
             PreflightStop::AnyUpgrade => risk.open_part(None),
-            PreflightStop::OwnUpgrade => risk.open_part((!is_unplanned).then_some(&upgrades)),
+            PreflightStop::OwnUpgrade(_) => risk.open_part((!is_unplanned).then_some(&upgrades)),
         };
         self.risks.iter().filter_map(stopping_part).collect()
     }
@@ -43,7 +43,7 @@ impl Judgement {
             PreflightStop::Always | PreflightStop::AnyUpgrade => {
                 self.advice.has_preflight_check && !risk.is_accepted()
             }
-            PreflightStop::OwnUpgrade => step.is_some_and(|step| {
+            PreflightStop::OwnUpgrade(_) => step.is_some_and(|step| {
                 self.advice.step(step).is_some_and(|it| it.has_preflight_check)
                     && risk.open_part(Some(&[step])).is_some()
             }),

@@ -2,15 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use super::Refusal;
-use crate::advice::EtcdPatchBy;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Capability, Gap, GapReason, UnreadKind};
 use crate::inventory::version::Minor;
 use crate::lists::group_by_key_in_first_seen_order;
+use crate::plan::refusal::Refusal;
 use crate::plan::steps::{Step, StepKind};
 use crate::report::{FindingRow, GateFailureCause, Judgement};
-use crate::risks::{CgroupEvidence, Evidence, NotReady, PreflightStop, Risk, Unchecked};
+use crate::risks::{Evidence, NotReady, PreflightStop, Risk, Unchecked, WaiverCase};
 
 /// One cause of STOP.
 pub(crate) struct Stop<'a> {
@@ -44,8 +43,8 @@ pub(crate) enum StopCause<'a> {
 /// The narrowest way to go on without the fix of a cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum WayOn {
-    /// A waiver, which STOP prints, because a fix may leave no trace in the cluster.
-    PrintedWaiver,
+    /// A waiver that STOP prints.
+    PrintedWaiver(WaiverCase),
     /// A waiver that the operator has to write.
     Waiver,
     /// `--exclude` for each of these workers.
@@ -58,21 +57,12 @@ pub(crate) enum WayOn {
 }
 
 impl WayOn {
-    /// The way on from a risk for which the upgrade would fail. Some have a remedy after which the cluster looks the same,
-    /// such as a flag of kubeadm or a boot option.
+    /// The way on from a risk for which the upgrade would fail.
     pub(crate) fn of_stopping_risk(risk: &Risk) -> Option<Self> {
-        let leaves_no_trace = match risk.evidence {
-            Evidence::KubeadmEtcd { patch, .. } => {
-                matches!(patch, EtcdPatchBy::TagBefore(_) | EtcdPatchBy::TagInStep)
-            }
-            Evidence::CgroupV1 { sign, .. } => sign != CgroupEvidence::Label,
-            Evidence::EtcdPatch { is_guess, .. } => is_guess,
-            Evidence::EtcdImageVolume { .. } => true,
-            _ => false,
-        };
         match risk.preflight_stop {
             PreflightStop::Always => Some(Self::Waiver),
-            _ => leaves_no_trace.then_some(Self::PrintedWaiver),
+            PreflightStop::OwnUpgrade(waiver) => waiver.map(Self::PrintedWaiver),
+            PreflightStop::AnyUpgrade | PreflightStop::Never => None,
         }
     }
 
@@ -120,7 +110,7 @@ impl<'a> Stop<'a> {
     pub(crate) fn asks_for_upgrade(&self) -> bool {
         match &self.cause {
             StopCause::Risks(risks) => {
-                risks[0].preflight_stop == PreflightStop::OwnUpgrade
+                matches!(risks[0].preflight_stop, PreflightStop::OwnUpgrade(_))
                     && !matches!(risks[0].evidence, Evidence::NotReady(_))
             }
             _ => true,
@@ -147,8 +137,8 @@ impl Judgement {
                 GateFailureCause::Refused(own) => {
                     refused = Some(Stop {
                         cause: StopCause::Refused(own),
-                        nodes: own.nodes.iter().collect(),
-                        way_on: Some(WayOn::PrintedWaiver),
+                        nodes: own.names().collect(),
+                        way_on: Some(WayOn::PrintedWaiver(WaiverCase::Force)),
                     });
                 }
                 GateFailureCause::Finding(own) => match self.path_if_finding_fails_on_skipped_minors(own) {

@@ -18,8 +18,9 @@ use super::line::{Headline, HeadlineClause};
 use super::numbers::{count_with_noun, join_with_and, names};
 use super::pools::PoolsOfNodes;
 use super::risk;
+use crate::plan::refusal::Refusal;
 use crate::plan::steps::{Step, StepKind};
-use crate::report::{FindingRow, Judgement, PreflightAnswer, Refusal, Severity, Stop, StopCause, WayOn};
+use crate::report::{FindingRow, Judgement, PreflightAnswer, Severity, Stop, StopCause, WayOn};
 use crate::risks::{Evidence, Risk};
 
 /// How many risks with one key the first line of STOP names.
@@ -146,21 +147,13 @@ pub(super) fn what_must_come_first(report: &Judgement, step: &Step) -> String {
 
 /// Why kubeadm refuses the upgrade.
 pub(super) fn refusal_text(refusal: &Refusal) -> String {
-    let why = match (refusal.oldest_accepted, refusal.has_unparsable) {
-        (Some(oldest), false) => format!("a kubelet is older than {oldest}"),
-        (Some(oldest), true) => format!("a kubelet version is older than {oldest} or cannot be parsed"),
-        (None, _) => "it cannot parse a kubelet version".to_owned(),
+    let (oldest, nodes) = (refusal.oldest_accepted, Vec::from_iter(refusal.names()));
+    let why = match refusal.nodes.iter().filter(|it| it.is_unparsable).count() {
+        0 => format!("a kubelet is older than {oldest}"),
+        all if all == nodes.len() => "it cannot parse a kubelet version".to_owned(),
+        _ => format!("a kubelet version is older than {oldest} or cannot be parsed"),
     };
-    format!("kubeadm refuses it while {why}: {}", names(&refusal.nodes, 3))
-}
-
-/// The flags of the run that plans the old kubelets for which kubeadm refuses a patch. The patch's own plan leaves them out.
-pub(super) fn flags_to_plan_refused_kubelets(report: &Judgement) -> Option<String> {
-    let (refusal, goal) = (report.preflight.refusal.as_ref()?, &report.rest.as_ref()?.goal);
-    let mut planned =
-        (report.nodes.iter()).filter(|it| it.is_judged() && it.kubelet.minor < refusal.oldest_accepted);
-    (report.advice().postponed > 0 && planned.any(|it| refusal.nodes.binary_search(&it.name).is_ok()))
-        .then(|| format!("--target {} --allow-reached", goal.minor()))
+    format!("kubeadm refuses it while {why}: {}", names(&nodes, 3))
 }
 
 /// The sentence that says how to accept a risk with a waiver, for a broken control plane that only the upgrade can repair.
@@ -177,19 +170,17 @@ pub(in crate::render) fn note_on_risk_and_preflight_check(
     report: &Judgement,
     step: Option<usize>,
 ) -> Option<String> {
-    let way_on = WayOn::of_stopping_risk(found_risk);
     if found_risk.is_accepted()
-        && way_on.is_some()
-        && matches!(found_risk.evidence, Evidence::KubeadmEtcd { .. })
+        && matches!(found_risk.evidence, Evidence::KubeadmEtcd { patch, .. } if patch.sets_tag())
     {
         return Some(
             "The waiver adds no flag to the commands below, and sets no tag. Apply your remedy yourself."
                 .to_owned(),
         );
     }
-    let waiver = match way_on {
+    let waiver = match WayOn::of_stopping_risk(found_risk) {
         Some(WayOn::Waiver) => format!(" {}", advice_to_waive_unhealthy_control_plane(found_risk.key())),
-        Some(WayOn::PrintedWaiver) => {
+        Some(WayOn::PrintedWaiver(_)) => {
             " A remedy that the cluster does not show needs the waiver that STOP prints. First save that in a file, and \
              print the runbook again with --accept FILE. Then apply the remedy in that copy, because a new runbook does \
              not keep your edits."

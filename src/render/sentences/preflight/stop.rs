@@ -1,10 +1,7 @@
 //! The lines below STOP. Each cause gets its key and its nodes, its fix, and its way on.
 
 use super::names::ShortNodeNames;
-use super::{
-    advice_to_waive_unhealthy_control_plane, flags_to_plan_refused_kubelets, nodes_and_components,
-    refusal_text,
-};
+use super::{advice_to_waive_unhealthy_control_plane, nodes_and_components, refusal_text};
 use crate::hints::Choice;
 use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
 use crate::lists::group_by_key_in_first_seen_order;
@@ -12,7 +9,7 @@ use crate::plan::steps::{Reason, Step};
 use crate::render::sentences::plan::where_lagging_nodes_are_left;
 use crate::render::sentences::{self, PoolsOfNodes, brief_missing_data_reason, n_more_phrase, names, risk};
 use crate::report::{self, FindingRow, Judgement, Mode, NodeRow, Stop, StopCause, WayOn};
-use crate::risks::{Evidence, PreflightStop, Risk, Unchecked};
+use crate::risks::{PreflightStop, Risk, Unchecked, WaiverCase};
 use crate::typed_words::shell_word;
 
 pub(in crate::render) const DO_NOT_START: &str = "Do not start the upgrade.";
@@ -125,9 +122,9 @@ impl StopWriter<'_> {
                 } else {
                     "Upgrade or remove"
                 };
-                self.text(match flags_to_plan_refused_kubelets(self.report) {
-                    Some(flags) => {
-                        format!("Upgrade these nodes before the patch. To plan that: {flags} -o runbook")
+                self.text(match self.report.preflight.target_for_refused {
+                    Some(to) => {
+                        format!("Upgrade these nodes before the patch. To plan that: --target {to} --allow-reached -o runbook")
                     }
                     None => format!(
                         "{fix} these Nodes first. kubeadm reads them all, even an excluded or virtual one."
@@ -356,7 +353,7 @@ impl StopWriter<'_> {
         let them = if stop.nodes.len() == 1 { "it" } else { "them" };
         let stay = format!("The policy lets {them} stay. To go on without {them}:");
         match (way_on, &stop.cause) {
-            (WayOn::PrintedWaiver, _) => self.write_waiver(stop, key),
+            (WayOn::PrintedWaiver(case), _) => self.write_waiver(stop, key, *case),
             (WayOn::Waiver, StopCause::Risks(risks)) if risks[0].preflight_stop == PreflightStop::Always => {
                 let retry = risks[0].is_control_plane_down().then_some("If it has only just restarted, retry in a minute. ");
                 self.text(format!("{}{}", retry.unwrap_or_default(), advice_to_waive_unhealthy_control_plane(key)));
@@ -376,18 +373,17 @@ impl StopWriter<'_> {
         }
     }
 
-    fn write_waiver(&mut self, stop: &Stop<'_>, key: &str) {
-        let is_guess = |it: &&Risk| matches!(it.evidence, Evidence::EtcdPatch { is_guess: true, .. });
-        let when = match &stop.cause {
-            StopCause::Refused(_) => "To go on with kubeadm upgrade apply --force",
-            StopCause::Risks(risks) if risks.iter().any(is_guess) => {
-                "That k0s runs etcd is a guess. If its datastore is another"
+    fn write_waiver(&mut self, stop: &Stop<'_>, key: &str, case: WaiverCase) {
+        let when = match case {
+            WaiverCase::Force => "To go on with kubeadm upgrade apply --force",
+            WaiverCase::OtherDatastore => "That k0s runs etcd is a guess. If its datastore is another",
+            WaiverCase::UnseenFix | WaiverCase::UnseenFixInCommands => {
+                "If the cluster will not show your fix"
             }
-            _ => "If the cluster will not show your fix",
         };
-        // A new runbook does not keep a flag that was added to the commands of the old one.
-        let then = match &stop.cause {
-            StopCause::Risks(risks) if matches!(risks[0].evidence, Evidence::KubeadmEtcd { .. }) => {
+        let then = match case {
+            // A new runbook does not keep a flag that was added to the commands of the old one.
+            WaiverCase::UnseenFixInCommands => {
                 "print the runbook with --accept FILE, and apply the fix in that copy"
             }
             _ => "and add --accept FILE",
