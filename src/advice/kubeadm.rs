@@ -149,7 +149,6 @@ pub(super) fn upgrade_task_per_server(
             draft.add_note(kubeadm::UNDER_WAY, []);
         }
         if applies {
-            script.of_step.runs_kubeadm_apply = true;
             note_refusal_of_old_kubelets(&mut draft, cluster, script, step);
             draft.preparation = (!cluster.is_patching).then_some(&kubeadm::SWITCH_REPOSITORY);
             draft
@@ -201,9 +200,9 @@ fn note_refusal_of_old_kubelets(
     let [mut planned, mut workers, mut servers, mut unplanned, mut forced] = Default::default();
     for own in &refusal.nodes {
         let list: &mut Vec<usize> = match cluster.node(own.index) {
+            _ if own.is_upgraded_before => continue,
             _ if own.is_forced => &mut forced,
             node if own.is_unparsable || node.virtual_node.is_some() => &mut unplanned,
-            _ if own.is_upgraded_before => continue,
             _ if is_strict && step.kind == StepKind::Hop && step.from < step.to => &mut planned,
             // The checks before the steps name the excluded nodes that are too old by the policy, but not by the strict limit.
             node if node.excluded && !is_strict => continue,

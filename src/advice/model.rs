@@ -168,8 +168,6 @@ pub struct StepAdvice {
     pub(crate) etcd_patches: EtcdPatches,
     /// Whether the step begins with the preflight check.
     pub(crate) has_preflight_check: bool,
-    /// Whether the step's commands include `kubeadm upgrade apply`.
-    pub(crate) runs_kubeadm_apply: bool,
     pub(super) part_of: Option<usize>,
     /// The version that `--target` names, if it has a patch and this step installs that patch.
     pub(super) release: Option<String>,

@@ -44,7 +44,6 @@ pub(super) struct StepState {
     pub(super) preflight: Option<Preflight>,
     /// Whether a task has taken a preflight check.
     pub(super) has_preflight_check: bool,
-    pub(super) runs_kubeadm_apply: bool,
     /// The checkboxes for the end of the step.
     pub(super) follow_ups: Vec<Task>,
 }

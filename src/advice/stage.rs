@@ -294,7 +294,6 @@ fn step_advice(
     }
     let of_step = std::mem::take(&mut script.of_step);
     advice.has_preflight_check = of_step.has_preflight_check;
-    advice.runs_kubeadm_apply = of_step.runs_kubeadm_apply;
     let tasks = advice.tasks.into_iter().flat_map(Task::into_previews_then_task);
     advice.tasks = tasks.chain(of_step.follow_ups).collect();
     let mut symptoms = BTreeSet::new();

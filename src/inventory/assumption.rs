@@ -84,7 +84,7 @@ pub enum AssumeError {
         "{0} is a component, and only nodes can be excluded; write node/NAME, pool/NAME or a KEY=VALUE label"
     )]
     NotNodes(Component),
-    /// With `--preflight`, the assumption differs from a version that was read.
+    /// With `--preflight`, the assumption fills in nothing, and differs from a version that was read.
     #[error(
         "{} runs {read}, not {assumed}; with --preflight, an assumption only fills in versions that could not be read",
         .what.escape_debug()

@@ -10,8 +10,8 @@ use super::selector::NodeSelector;
 use super::version::{Minor, Version};
 use super::{Inventory, KubeProxy, Node, ProxyUpgradeUnit, gaps};
 
-/// Applies the assumptions to what was not read, and returns what each of them changed. It is an error if one contradicts a
-/// version that was read.
+/// Applies the assumptions to what was not read, and returns what each of them changed. It is an error if one fills in
+/// nothing, and contradicts a version that was read.
 pub(crate) fn fill_unread_versions(
     inventory: Inventory,
     assumptions: &[Assumption],
@@ -29,6 +29,7 @@ fn fill_selected(
         minor,
         never_ran: never_ran.map(|it| it.pod.clone()).collect(),
         filled: None,
+        has_filled: false,
         contradiction: None,
     };
     let judged = inventory.nodes.iter_mut().filter(|it| it.is_judged());
@@ -57,9 +58,12 @@ fn fill_selected(
     }
     assumption::remove_assumed_proxies_from_unread_pods(inventory);
     if let NodeSelector::Component(component) = selector {
+        let required = |inventory: &Inventory| inventory.gaps.iter().filter(|it| it.required).count();
+        let before = required(inventory);
         assumption::drop_gaps_of_assumed_component(inventory, *component);
+        filler.has_filled |= required(inventory) < before;
     }
-    filler.contradiction.map_or(Ok(filler.filled), Err)
+    (filler.contradiction.filter(|_| !filler.has_filled)).map_or(Ok(filler.filled), Err)
 }
 
 /// Applies one assumption.
@@ -68,6 +72,8 @@ struct Filler {
     /// The pods whose container has never run. Nothing runs there, so there is no version to fill in.
     never_ran: BTreeSet<String>,
     filled: ChangedNodes,
+    /// Whether it has supplied anything, which need not be on a node.
+    has_filled: bool,
     /// The first version that was read and differs.
     contradiction: Option<AssumeError>,
 }
@@ -76,6 +82,7 @@ impl Filler {
     /// Records that the assumption selects this object, and returns whether it has to be filled in.
     fn is_unread(&mut self, name: &str, node: Option<&String>, read: Option<Minor>) -> bool {
         let is_unread = read.is_none() && !self.never_ran.contains(name);
+        self.has_filled |= is_unread;
         (self.filled.get_or_insert_default()).extend(node.filter(|_| is_unread).cloned());
         if let Some(read) = read.filter(|it| *it != self.minor) {
             self.contradiction
@@ -136,6 +143,7 @@ impl Filler {
         {
             assumption::add_assumed_apiserver(inventory, self.minor);
             self.filled.get_or_insert_default();
+            self.has_filled = true;
         }
     }
 }

@@ -72,6 +72,11 @@ impl Node {
         self.standing == NodeStanding::Server
     }
 
+    /// Whether the Node is being deleted, or the autoscaler is removing it. This can be a host of the control plane too.
+    pub(crate) const fn is_being_deleted(&self) -> bool {
+        self.machine.is_being_removed
+    }
+
     pub(crate) const fn is_being_removed_or_stopped(&self) -> bool {
         matches!(self.standing, NodeStanding::Removed | NodeStanding::Stopped)
     }

@@ -18,6 +18,7 @@ pub(super) struct UpgradeProgress {
     pub(super) outcome: UpgradeOutcome,
     pub(super) cordoned_hosts: Vec<String>,
     pub(super) leaving: Vec<String>,
+    pub(super) being_deleted: Vec<String>,
     pub(super) servers: Vec<String>,
 }
 
@@ -67,6 +68,7 @@ impl UpgradeProgress {
             behind,
             cordoned_hosts: names(is_cordoned_and_must_keep_running),
             leaving: names(|node| node.is_judged() && node.is_being_removed_or_stopped()),
+            being_deleted: names(Node::is_being_deleted),
             servers: names(Node::is_control_plane_or_etcd_host),
         }
     }

@@ -197,6 +197,7 @@ impl ClusterToJudge {
             unmatched_excludes: self.unmatched_excludes,
             cordoned_hosts: progress.cordoned_hosts,
             leaving: progress.leaving,
+            being_deleted: progress.being_deleted,
             servers: progress.servers,
             as_read: as_read.flatten(),
             read_at: self.read_at,

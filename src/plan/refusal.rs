@@ -3,7 +3,7 @@
 
 use foldhash::HashMap;
 
-use super::steps::Plan;
+use super::steps::{Direction, Plan};
 use crate::inventory::Inventory;
 use crate::inventory::version::Minor;
 use crate::platforms::{PlatformSpec, SpecialProcedure, kubeadm};
@@ -31,9 +31,11 @@ pub(crate) struct RefusedNode {
     pub(crate) is_forced: bool,
 }
 
-/// The refusal of each step, with the `waivers` applied. Empty unless kubeadm upgrades the control plane.
+/// The refusal of each step, with the `waivers` applied. Empty unless kubeadm upgrades the control plane, and for a
+/// rollback, which does not run that command.
 pub(crate) fn of_steps(plan: Option<&Plan>, inventory: &Inventory, waivers: &mut Acceptance) -> Vec<Refusal> {
     let plan = plan.filter(|_| PlatformSpec::for_runbook(inventory).procedure == SpecialProcedure::Kubeadm);
+    let plan = plan.filter(|it| it.direction == Direction::Up);
     let (mut refusals, mut upgraded, mut refused) = (Vec::new(), HashMap::default(), Vec::new());
     for step in plan.iter().flat_map(|it| &it.steps) {
         let oldest_accepted = kubeadm::oldest_kubelet_accepted(step.to);
@@ -53,7 +55,7 @@ pub(crate) fn of_steps(plan: Option<&Plan>, inventory: &Inventory, waivers: &mut
             oldest_accepted,
             nodes: nodes.collect(),
         };
-        refused.extend(own.names().filter(|_| step.kind.moves_apiservers()).cloned());
+        refused.extend(own.names().cloned());
         upgraded.extend((step.nodes.iter().filter(|_| step.moves_kubelets())).map(|it| (it, step.to)));
         refusals.push(own);
     }

@@ -26,6 +26,7 @@ pub(crate) static SPEC: PlatformSpec = PlatformSpec {
         PlatformMarker::Labels(&["kubernetes.azure.com/cluster"]),
     ],
     pools: &[PoolLabel::Group(POOL[0]), PoolLabel::Group(POOL[1])],
+    lists_upgrades: Some("az aks get-upgrades"),
     control_plane: &UPGRADE,
     habits: behaviour_that_updates_kube_proxy(
         "https://learn.microsoft.com/azure/aks/upgrade-aks-control-plane",

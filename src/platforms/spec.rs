@@ -56,6 +56,8 @@ pub(crate) struct PlatformSpec {
     pub(crate) procedure: SpecialProcedure,
     /// The note for a step that passes over a minor which the platform does not offer, `{skipped}`.
     pub(crate) if_skipping: Option<&'static str>,
+    /// The command that lists the versions on offer, on a platform that may offer only one beyond the next minor.
+    pub(crate) lists_upgrades: Option<&'static str>,
     /// The task template that upgrades the control plane by one minor.
     pub(crate) control_plane: &'static TaskTemplate,
     /// The task template for a patch of the control plane, if only the provider can install one.
@@ -170,6 +172,7 @@ pub(super) const SELF_MANAGED: PlatformSpec = PlatformSpec {
     takes_suffix: true,
     procedure: SpecialProcedure::TemplatesOnly,
     if_skipping: None,
+    lists_upgrades: None,
     control_plane: &general::CONTROL_PLANE,
     patches_itself: None,
     control_plane_below: None,

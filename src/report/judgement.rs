@@ -100,6 +100,8 @@ pub struct Judgement {
     pub(crate) cordoned_hosts: Vec<String>,
     /// The workers that are being removed or are stopped on purpose, except virtual and excluded ones; sorted.
     pub(crate) leaving: Vec<String>,
+    /// All Nodes that are being deleted; sorted.
+    pub(crate) being_deleted: Vec<String>,
     /// The nodes that host the control plane or etcd, sorted.
     pub(crate) servers: Vec<String>,
     pub(crate) as_read: Option<AsRead>,

@@ -3,7 +3,9 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-use super::risk::{Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext};
+use super::risk::{
+    Evidence, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, WaiverCase,
+};
 use crate::inventory::Node;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::os_image::{OperatingSystem, OsOrKernelVersion};
@@ -32,7 +34,10 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
         condition: "for the control plane upgrade whose step it concerns, unless that is under way. A worker of Talos \
                     stops it only if talosctl checks the workers: the plan upgrades all nodes, each runs Talos, and none \
                     is excluded",
-        stop: |_| PreflightStop::OwnUpgrade(None),
+        stop: |evidence| match evidence {
+            Evidence::KarpenterStops { .. } => PreflightStop::OwnUpgrade(Some(WaiverCase::ImageById)),
+            _ => PreflightStop::OwnUpgrade(None),
+        },
     },
     sources: || {
         let ends = platforms::ALL.iter().flat_map(|spec| spec.image_ends);

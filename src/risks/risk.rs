@@ -66,6 +66,8 @@ pub(crate) enum WaiverCase {
     UnseenFixInCommands,
     /// That the platform runs etcd is a guess, which may be wrong.
     OtherDatastore,
+    /// Karpenter's node class, which is not read, names its image by an id.
+    ImageById,
     /// The operator overrides kubeadm's refusal.
     Force,
 }
@@ -279,6 +281,7 @@ pub struct Risk {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct OnNode {
     pool: Option<String>,
+    is_being_deleted: bool,
     /// The steps that fail or do harm because of this node.
     steps: BTreeSet<usize>,
 }
@@ -326,6 +329,25 @@ impl Risk {
     /// Whether this is the risk `node/kube-proxy`.
     pub(crate) fn is_kube_proxy_down(&self) -> bool {
         self.key == super::node_kube_proxy::CHECK.key
+    }
+
+    /// Whether the fix of this risk is to repair its nodes, or something that runs on them.
+    pub(crate) const fn asks_for_repair(&self) -> bool {
+        match &self.evidence {
+            Evidence::NotReady(why) => !matches!(why, NotReady::All),
+            Evidence::ControlPlaneNodeNotReady
+            | Evidence::NotRunning { .. }
+            | Evidence::Missing(_)
+            | Evidence::EtcdWithoutVote { .. } => true,
+            _ => false,
+        }
+    }
+
+    /// Its nodes that need no repair, because they are being deleted.
+    pub(crate) fn nodes_to_wait_for(&self) -> Vec<&String> {
+        let nodes = self.nodes.iter().zip(&self.on_nodes);
+        let deleted = nodes.filter(|(_, own)| own.is_being_deleted && self.asks_for_repair());
+        deleted.map(|(name, _)| name).collect()
     }
 
     /// The part of this risk that no waiver accepts. With `steps`, it has only the nodes for which one of those fails or does
@@ -434,7 +456,7 @@ impl RiskCollector {
         nodes: impl Iterator<Item = &'a Node>,
         step_numbers: impl IntoIterator<Item = usize>,
     ) {
-        let nodes = nodes.map(|node| (node.name.as_str(), node.pool.as_ref()));
+        let nodes = nodes.map(|node| (node.name.as_str(), Some(node)));
         self.add(evidence, source, nodes, step_numbers);
     }
 
@@ -442,13 +464,14 @@ impl RiskCollector {
         &mut self,
         evidence: Evidence,
         source: Source,
-        names_and_pools: impl Iterator<Item = (&'a str, Option<&'a String>)>,
+        hosts: impl Iterator<Item = (&'a str, Option<&'a Node>)>,
         step_numbers: impl IntoIterator<Item = usize>,
     ) {
         let (places, steps) = (self.0.entry(evidence).or_default(), Vec::from_iter(step_numbers));
-        for (name, pool) in names_and_pools {
+        for (name, node) in hosts {
             let own = places.nodes.entry(name.to_owned()).or_default();
-            own.pool = pool.cloned();
+            own.pool = node.and_then(|it| it.pool.clone());
+            own.is_being_deleted = node.is_some_and(Node::is_being_deleted);
             own.steps.extend(&steps);
         }
         places.steps.extend(steps);

@@ -341,10 +341,39 @@ pub(crate) fn remediation(risk: &Risk) -> String {
     } else {
         "this step"
     };
-    remediation_before(risk, step)
+    match &risk.nodes_to_wait_for()[..] {
+        [] => remediation_before(risk, step),
+        deleted if deleted.len() == risk.nodes().len() => advice_to_wait_for_deletion(deleted, true),
+        deleted => format!(
+            "{} {}",
+            remediation_before(risk, step),
+            advice_to_wait_for_deletion(deleted, false)
+        ),
+    }
 }
 
-/// The same with these words for the step, such as "the upgrade".
+/// `are_all` says that the text before has named these nodes, and no others.
+pub(super) fn advice_to_wait_for_deletion(nodes: &[&String], are_all: bool) -> String {
+    let who = |pronoun: &str| {
+        if are_all {
+            pronoun.to_owned()
+        } else {
+            format!("But {}", names(nodes, NAMES))
+        }
+    };
+    match nodes {
+        [_] => format!(
+            "{} is being deleted, and needs no repair. Wait until it is gone.",
+            who("It")
+        ),
+        _ => format!(
+            "{} are being deleted, and need no repair. Wait until they are gone.",
+            who("They")
+        ),
+    }
+}
+
+/// The fix for nodes that stay, with these words for the step, such as "the upgrade".
 pub(super) fn remediation_before(risk: &Risk, step: &str) -> String {
     match &risk.evidence {
         Evidence::ImageEnds { instead, refusal: Some(refusal), .. } => format!("{instead} {refusal}"),

@@ -60,7 +60,6 @@ impl Judgement {
         today: Date,
     ) -> Self {
         let upgrade = self.steps_before_first_upgrade().map(|it| it.1.number);
-        let upgrade = upgrade.filter(|&it| self.advice.step(it).is_some_and(|it| it.runs_kubeadm_apply));
         let whole = refusals.iter().find(|it| Some(it.step) == upgrade);
         let refusal = whole.and_then(|it| self.open_part_of_refusal(it));
         self.preflight = Preflight {

@@ -8,7 +8,7 @@ use crate::inventory::version::Minor;
 use crate::lists::group_by_key_in_first_seen_order;
 use crate::plan::refusal::Refusal;
 use crate::plan::steps::{Step, StepKind};
-use crate::report::{FindingRow, GateFailureCause, Judgement};
+use crate::report::{self, FindingRow, GateFailureCause, Judgement};
 use crate::risks::{Evidence, NotReady, PreflightStop, Risk, Unchecked, WaiverCase};
 
 /// One cause of STOP.
@@ -16,6 +16,8 @@ pub(crate) struct Stop<'a> {
     pub(crate) cause: StopCause<'a>,
     /// The nodes for which the check stops. Empty if the cause is not about nodes.
     pub(crate) nodes: Vec<&'a String>,
+    /// Those of the nodes that end the cause by themselves, because they are being deleted.
+    pub(crate) deleted: Vec<&'a String>,
     pub(crate) way_on: Option<WayOn>,
 }
 
@@ -51,8 +53,20 @@ pub(crate) enum WayOn {
     Exclude(Vec<String>),
     /// `--finish-nodes=false`.
     FewestNodeUpgrades,
-    /// `--assume` for this component, whose image shows no version.
-    Assume(Component),
+    /// A waiver for the skip of a minor version, if this command of the platform offers the target.
+    SkipIfOffered(&'static str),
+    /// What ends a finding on components that would be too old, if no step before the upgrade does. A waiver would take them
+    /// out of the policy.
+    NoWaiver {
+        /// The minor of today's control plane, if it is enough to upgrade them to that.
+        upgrade_to: Option<Minor>,
+        /// A nearer `--target`.
+        target: Option<Minor>,
+    },
+    /// To wait, because all nodes of the cause are being deleted.
+    Wait,
+    /// `--assume` for each of these components, whose images show no version.
+    Assume(BTreeSet<Component>),
     AllowIncomplete,
 }
 
@@ -67,28 +81,55 @@ impl WayOn {
     }
 
     fn of_missing_data(gaps: &[&Gap]) -> Self {
-        match gaps {
-            [gap]
-                if let GapReason::PodsUnread {
-                    component,
-                    kind: UnreadKind::Image,
-                    ..
-                } = gap.reason =>
-            {
-                Self::Assume(component)
-            }
-            _ => Self::AllowIncomplete,
-        }
+        let components = gaps.iter().map(|gap| match gap.reason {
+            GapReason::PodsUnread {
+                component,
+                kind: UnreadKind::Image,
+                ..
+            } => Some(component),
+            _ => None,
+        });
+        components
+            .collect::<Option<_>>()
+            .map_or(Self::AllowIncomplete, Self::Assume)
     }
 }
 
 impl<'a> Stop<'a> {
-    const fn without_nodes(cause: StopCause<'a>, way_on: Option<WayOn>) -> Self {
+    const fn new(cause: StopCause<'a>, nodes: Vec<&'a String>, way_on: Option<WayOn>) -> Self {
         Self {
             cause,
-            nodes: Vec::new(),
+            nodes,
+            deleted: Vec::new(),
             way_on,
         }
+    }
+
+    const fn without_nodes(cause: StopCause<'a>, way_on: Option<WayOn>) -> Self {
+        Self::new(cause, Vec::new(), way_on)
+    }
+
+    /// Finds its nodes among those that are `being_deleted`, which are sorted.
+    fn with_deleted_nodes(mut self, being_deleted: &[String]) -> Self {
+        let (ends_with_node, has_more) = match &self.cause {
+            StopCause::Risks(risks) => (
+                risks.iter().all(|it| it.asks_for_repair()),
+                risks.iter().any(|it| it.nodes().is_empty()),
+            ),
+            StopCause::EarlierSteps { steps, .. } => {
+                (true, steps.iter().any(|it| it.kind != StepKind::Kubelets))
+            }
+            _ => (true, false),
+        };
+        let nodes = self.nodes.iter().filter(|_| ends_with_node);
+        self.deleted = nodes
+            .filter(|it| being_deleted.binary_search(it).is_ok())
+            .copied()
+            .collect();
+        if !has_more && !self.nodes.is_empty() && self.deleted == self.nodes {
+            self.way_on = Some(WayOn::Wait);
+        }
+        self
     }
 
     /// The key of its findings or risks, as in `gateCauses`. `None` for earlier steps, which may resolve several.
@@ -135,11 +176,8 @@ impl Judgement {
                     None => others.push((whole, Some(WayOn::Waiver))),
                 },
                 GateFailureCause::Refused(own) => {
-                    refused = Some(Stop {
-                        cause: StopCause::Refused(own),
-                        nodes: own.names().collect(),
-                        way_on: Some(WayOn::PrintedWaiver(WaiverCase::Force)),
-                    });
+                    let way_on = Some(WayOn::PrintedWaiver(WaiverCase::Force));
+                    refused = Some(Stop::new(StopCause::Refused(own), own.names().collect(), way_on));
                 }
                 GateFailureCause::Finding(own) => match self.path_if_finding_fails_on_skipped_minors(own) {
                     Some(path) => skipped = path.minors.first().copied(),
@@ -167,11 +205,20 @@ impl Judgement {
         });
         let drains = drains
             .map(|it| Stop::without_nodes(StopCause::UncheckedDrains(it), Some(WayOn::AllowIncomplete)));
+        let offers = self
+            .platform_spec()
+            .lists_upgrades
+            .filter(|_| !self.control_plane.is_upgrade_under_way());
         (stops_for_risks(stopping).chain(refused).chain(earlier))
-            .chain(skipped.map(|it| Stop::without_nodes(StopCause::SkippedMinor(it), None)))
+            .chain(
+                skipped.map(|it| {
+                    Stop::without_nodes(StopCause::SkippedMinor(it), offers.map(WayOn::SkipIfOffered))
+                }),
+            )
             .chain(self.stops_for_findings(findings))
             .chain(last.into_iter().chain(missing))
             .chain(stops_for_risks(others).chain(drains))
+            .map(|it| it.with_deleted_nodes(&self.being_deleted))
             .collect()
     }
 
@@ -193,24 +240,50 @@ impl Judgement {
         };
         let risks = self.risks.iter().filter(|it| !is_told(it));
         let risks = risks.filter_map(|it| it.open_part(Some(&numbers))).collect();
-        (!steps.is_empty()).then(|| Stop {
-            cause: StopCause::EarlierSteps {
-                steps,
-                findings,
-                risks,
-            },
-            nodes,
-            way_on: self.way_past_nodes.clone(),
-        })
+        let cause = StopCause::EarlierSteps {
+            steps,
+            findings,
+            risks,
+        };
+        (!numbers.is_empty()).then(|| Stop::new(cause, nodes, self.way_past_nodes.clone()))
     }
 
     fn stops_for_findings<'a>(&'a self, findings: Vec<&'a FindingRow>) -> impl Iterator<Item = Stop<'a>> {
         let by_rule = group_by_key_in_first_seen_order(findings.into_iter().map(|it| (it.rule.key(), it)));
-        by_rule.into_iter().map(|(_, own)| Stop {
-            nodes: Vec::from_iter(self.nodes_without_waiver(&own)),
+        by_rule.into_iter().map(|(_, own)| {
+            let (nodes, way_on) = (self.nodes_without_waiver(&own), self.way_on_from_findings(&own));
+            Stop::new(StopCause::Findings(own), Vec::from_iter(nodes), way_on)
+        })
+    }
+
+    /// The way on from the findings of one rule. Without a step that resolves them, their own fix is the only one.
+    fn way_on_from_findings(&self, findings: &[&FindingRow]) -> Option<WayOn> {
+        if findings.iter().any(|it| it.steps.is_empty()) {
+            return None;
+        }
+        let too_old = findings.iter().flat_map(|it| match &it.evidence {
+            report::Evidence::Behind(own)
+                if matches!(own.component, Component::Kubelet | Component::KubeProxy) =>
+            {
+                &own.groups[..]
+            }
+            _ => &[],
+        });
+        let Some(needed) = too_old
+            .clone()
+            .map(|it| it.within)
+            .max()
+            .filter(|_| !self.control_plane.is_upgrade_under_way())
+        else {
             // Such a finding lasts until the upgrade has been made.
-            way_on: own.iter().all(|it| !it.steps.is_empty()).then_some(WayOn::Waiver),
-            cause: StopCause::Findings(own),
+            return Some(WayOn::Waiver);
+        };
+        let upgrade_to = self.control_plane.oldest.filter(|today| needed <= *today);
+        let next = self.path.first().map(|it| it.to).filter(|_| self.path.len() > 1);
+        let is_next_free = too_old.clone().all(|it| it.fails_from > next);
+        Some(WayOn::NoWaiver {
+            upgrade_to,
+            target: next.filter(|_| is_next_free || upgrade_to.is_none()),
         })
     }
 
@@ -231,10 +304,7 @@ fn stops_for_risks(risks: Vec<(&Risk, Option<WayOn>)>) -> impl Iterator<Item = S
         .into_iter()
         .map(|(_, own)| {
             let nodes: BTreeSet<&String> = own.iter().flat_map(|it| &it.0.open_nodes).collect();
-            Stop {
-                nodes: Vec::from_iter(nodes),
-                way_on: own[0].1.clone(),
-                cause: StopCause::Risks(own.iter().map(|it| it.0).collect()),
-            }
+            let risks = own.iter().map(|it| it.0).collect();
+            Stop::new(StopCause::Risks(risks), Vec::from_iter(nodes), own[0].1.clone())
         })
 }

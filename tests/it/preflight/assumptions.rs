@@ -22,8 +22,15 @@ fn an_assumption_fills_a_gap() {
 }
 
 #[test]
-fn an_assumption_that_contradicts_what_was_read_is_refused() {
-    let dump = with_digest("v1.31.1");
+fn an_assumption_leaves_what_was_read_even_if_that_differs() {
+    let flags = "-t 1.35 --assume kube-proxy=1.34";
+    assert_eq!(answer(&with_digest("v1.33.1"), flags), "GO");
+    assert_eq!(answer(&with_digest("v1.31.1"), flags), "STOP");
+}
+
+#[test]
+fn an_assumption_that_only_contradicts_what_was_read_is_refused() {
+    let dump = of(RUNS, [objects::node("b", RUNS), kube_proxy("b", "v1.31.1")]);
     let flags = "-t 1.35 --assume kube-proxy=1.34";
     let ran = dump.run(&format!("{flags} --preflight"));
     ran.fails("kube-proxy-b runs 1.31, not 1.34");

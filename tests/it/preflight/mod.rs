@@ -3,6 +3,7 @@
 mod agreement;
 mod answers;
 mod assumptions;
+mod followed;
 mod refusal;
 mod risks;
 mod runbook;

@@ -1,6 +1,7 @@
 //! `--preflight` stops if kubeadm would refuse the upgrade for the version that a Node reports.
 
 use super::risks::{answer, kubeadm_at, of};
+use super::ways_on::with_only_digest;
 use crate::cli::risks::Dump;
 use crate::runbook::support::clusters::Page;
 use crate::support::objects::{Object, node};
@@ -43,7 +44,43 @@ fn every_node_counts_as_it_is_today_and_the_printed_waiver_leads_to_force() {
         let ran = dump.run(&format!("{flags} --preflight"));
         ran.ends(0);
         Page(ran.stdout).has("kubeadm upgrade apply needs --force");
-        Page(dump.run(&format!("{flags} -o runbook")).stdout).has("Add `--force` to `kubeadm upgrade apply`");
+        // Step 1 of the runbook replaces a worker that is not excluded.
+        let runbook = dump.run(&format!("{flags} -o runbook")).stdout;
+        assert_eq!(
+            runbook.contains("Add `--force` to `kubeadm upgrade apply`"),
+            waivers != accepted,
+            "{flags}"
+        );
+    }
+}
+
+#[test]
+fn the_refusal_stops_the_check_although_the_runbook_has_no_apply() {
+    for (version, expected) in [("v1.19.1", "STOP"), (RUNS, "GO")] {
+        let hosts = kubeadm_at(RUNS, "3.6.6", |it| it)
+            .into_iter()
+            .map(with_only_digest);
+        let dump = of(RUNS, hosts.chain([virtual_node(version)]));
+        assert_eq!(answer(&dump, &format!("{ASK} --allow-incomplete")), expected);
+    }
+}
+
+#[test]
+fn a_redacted_dump_is_refused_exactly_if_the_cluster_is() {
+    for (version, expected) in [
+        ("v1.35.1_acme", "STOP"),
+        ("v1.35.1-acme_2", "STOP"),
+        ("v1.35.1+a+b", "STOP"),
+        ("v1.35.1-01", "STOP"),
+        ("v1.35.1.4", "STOP"),
+        ("v1.35.1-acme.2", "GO"),
+        ("v1.35.1-gke.x", "GO"),
+    ] {
+        let dump = with(virtual_node(version));
+        assert_eq!(answer(&dump, ASK), expected, "{version}");
+        let redacted = dump.saved("--redact");
+        assert_eq!(answer(&redacted, ASK), expected, "{version}");
+        Page(redacted.text()).lacks("acme");
     }
 }
 

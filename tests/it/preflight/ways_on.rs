@@ -29,6 +29,17 @@ pub(super) fn workers(pool: &str, count: usize, version: &str) -> Vec<Object> {
     (1..=count).map(worker).collect()
 }
 
+/// Takes the version from the image of a pod of the control plane, other than etcd.
+pub(super) fn with_only_digest(object: Object) -> Object {
+    match object.name().split_once("-cp-") {
+        Some((own, _)) if own.starts_with("kube-") => {
+            let image = format!("registry.k8s.io/{own}@sha256:{:064x}", own.len());
+            object.with("/spec/containers/0/image", image.into())
+        }
+        _ => object,
+    }
+}
+
 /// The text of STOP, in one line.
 pub(super) fn stop(dump: &Dump, flags: &str) -> Page {
     let ran = dump.run(&format!("{flags} --preflight"));
@@ -194,4 +205,98 @@ fn not_done_offers_to_exclude_the_last_workers_only_if_waivers_accept_them_all()
             dump.run(&format!("{flags} {way}")).ends(0);
         }
     }
+}
+
+fn aks_with(old: &str) -> Dump {
+    let pooled =
+        |(pool, version)| node(&format!("{pool}-1"), version).label("kubernetes.azure.com/agentpool", pool);
+    of("v1.33.7", [("old", old), ("web", "v1.33.7")].map(pooled))
+}
+
+#[test]
+fn a_kubelet_that_an_accepted_skip_leaves_too_old_gets_no_waiver() {
+    let dump = aks_with("v1.31.9");
+    let skip = dump.write(
+        "skip.yaml",
+        "- {key: version-skew/upgrade-path, until: 2999-01-01}",
+    );
+    stop(&dump, &format!("-t 1.35 --accept {skip}"))
+        .has("Upgrade it to 1.33 first, or go one minor version only: --target 1.34")
+        .lacks("waiver")
+        .lacks("runbook");
+    stop(&dump, &format!("-t 1.37 --accept {skip}"))
+        .has("too old as well. Go one minor version only: --target 1.34")
+        .lacks("waiver");
+    assert_eq!(
+        answer(&aks_with("v1.33.7"), &format!("-t 1.35 --accept {skip}")),
+        "GO"
+    );
+}
+
+#[test]
+fn only_aks_names_the_waiver_for_a_skip() {
+    stop(&aks_with("v1.33.7"), "-t 1.35")
+        .has("if 'az aks get-upgrades' offers it: accept version-skew/upgrade-path with a waiver");
+    stop(&kubeadm_with([]), "-t 1.37").lacks("waiver");
+}
+
+#[test]
+fn the_waiver_for_karpenter_holds_for_nodes_with_new_names() {
+    let runs = "v1.32.3-eks-1";
+    let with = |name| {
+        let own = node(name, runs).label("karpenter.sh/nodepool", "spot");
+        of(
+            runs,
+            [own.with("/status/nodeInfo/osImage", "Amazon Linux 2".into())],
+        )
+    };
+    let (dump, later) = (with("ip-1"), with("ip-2"));
+    let text = dump.run("-t 1.33 --preflight").stdout;
+    let printed = text
+        .lines()
+        .find(|it| it.contains("- {key: node-image/last-minor, pool: \"spot\""));
+    let file = later.write("waiver.yaml", printed.expect(&text));
+    assert_eq!(answer(&later, &format!("-t 1.33 --accept {file}")), "GO");
+}
+
+#[test]
+fn each_component_with_only_digests_gets_its_flag() {
+    let dump = of(
+        RUNS,
+        kubeadm_at(RUNS, "3.6.6", |it| it)
+            .into_iter()
+            .map(with_only_digest),
+    );
+    let flags = way_on(&stop(&dump, ASK)).unwrap();
+    assert_eq!(flags.matches("--assume").count(), 4, "{flags}");
+    assert_eq!(
+        answer(&dump, &format!("{ASK} {}", flags.replace("NN", "35"))),
+        "GO"
+    );
+}
+
+#[test]
+fn a_node_that_is_being_deleted_needs_no_repair() {
+    let wait = "is being deleted, and needs no repair. Wait until it is gone.";
+    let host = || node("cp-4", RUNS).control_plane().switched_off();
+    let old = || node("old", "v1.32.1").switched_off();
+    for (own, flags) in [(host(), ""), (old(), ""), (old(), "--exclude node/old")] {
+        let flags = format!("{ASK} {flags}");
+        stop(&kubeadm_with([own.clone()]), &flags).lacks("deleted");
+        let text = stop(&kubeadm_with([own.terminating()]), &flags);
+        text.has(&format!("It {wait}"))
+            .lacks("waiver")
+            .lacks("repair it")
+            .lacks("runbook");
+    }
+    Page(
+        kubeadm_with([host().terminating()])
+            .run(&format!("{ASK} -o runbook"))
+            .stdout,
+    )
+    .has(wait);
+    let beside = kubeadm_with([old().terminating(), node("stays", "v1.32.1").switched_off()]);
+    stop(&beside, ASK)
+        .has("Repair stays, which")
+        .has(&format!("But old {wait}"));
 }

@@ -188,7 +188,9 @@ impl Redactor {
             ready: ready
                 .as_deref()
                 .map(|ready| text_if_known_or(&["True", "False"], ready, "Unknown")),
-            kubelet_version: self.redact_version(kubelet_version.as_deref()),
+            kubelet_version: kubelet_version
+                .as_deref()
+                .map(|it| self.versions.redact_kubelet_version(it)),
             runtime_version: runtime_version.as_deref().map(redact_container_runtime_version),
             os: os
                 .as_deref()

@@ -7,6 +7,7 @@ use crate::inventory::image::ImageReference;
 use crate::inventory::platform::{has_commit_hash, platform_suffixes_in_version};
 use crate::inventory::release::vendor_suffix;
 use crate::inventory::version::Version;
+use crate::platforms::kubeadm::parse_kubelet_minor;
 
 /// The text that replaces a version which cannot be parsed.
 const UNREADABLE: &str = "unreadable";
@@ -62,6 +63,17 @@ impl VersionRedactor {
         }
         let (place, _) = self.0.register_name_and_get_index_and_total(&rebuilt, raw);
         with_distinguishing_suffix(&rebuilt, place)
+    }
+
+    /// The same for a kubelet. kubeadm refuses an upgrade beside a version that it cannot parse, so that must not change.
+    pub(super) fn redact_kubelet_version(&self, raw: &str) -> String {
+        let redacted = self.redact(raw);
+        match [raw, &redacted].map(|it| parse_kubelet_minor(Some(it)).is_some()) {
+            [false, true] => redacted + "_",
+            // The numbers of a platform's build can end with a dot.
+            [true, false] if redacted.ends_with('.') => redacted + "x",
+            _ => redacted,
+        }
     }
 
     /// Numbers the placeholders of all versions that were redacted so far, in their sort order.

@@ -21,7 +21,7 @@ use super::risk;
 use crate::plan::refusal::Refusal;
 use crate::plan::steps::{Step, StepKind};
 use crate::report::{FindingRow, Judgement, PreflightAnswer, Severity, Stop, StopCause, WayOn};
-use crate::risks::{Evidence, Risk};
+use crate::risks::{Evidence, Risk, WaiverCase};
 
 /// How many risks with one key the first line of STOP names.
 const NAMED_RISKS: usize = 2;
@@ -107,11 +107,12 @@ fn clauses_for_findings(
 }
 
 fn clause_for_earlier_steps(stop: &Stop<'_>, steps: &[&Step], pools: &PoolsOfNodes<'_>) -> HeadlineClause {
-    let with = |nodes: String| {
-        format!(
+    let with = |nodes: String| match stop.way_on {
+        Some(WayOn::Wait) => format!("wait for the deletion of {nodes}"),
+        _ => format!(
             "upgrade {} first",
             nodes_and_components(nodes, stop, steps, pools)
-        )
+        ),
     };
     let named = match stop.nodes[..] {
         [node] => format!("node {node}"),
@@ -180,6 +181,7 @@ pub(in crate::render) fn note_on_risk_and_preflight_check(
     }
     let waiver = match WayOn::of_stopping_risk(found_risk) {
         Some(WayOn::Waiver) => format!(" {}", advice_to_waive_unhealthy_control_plane(found_risk.key())),
+        Some(WayOn::PrintedWaiver(WaiverCase::ImageById)) => " For a class that is not affected, use the waiver that STOP prints.".to_owned(),
         Some(WayOn::PrintedWaiver(_)) => {
             " A remedy that the cluster does not show needs the waiver that STOP prints. First save that in a file, and \
              print the runbook again with --accept FILE. Then apply the remedy in that copy, because a new runbook does \

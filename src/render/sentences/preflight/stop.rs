@@ -1,5 +1,7 @@
 //! The lines below STOP. Each cause gets its key and its nodes, its fix, and its way on.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::names::ShortNodeNames;
 use super::{advice_to_waive_unhealthy_control_plane, nodes_and_components, refusal_text};
 use crate::hints::Choice;
@@ -63,6 +65,12 @@ pub(in crate::render) fn lines_for_stops(report: &Judgement) -> Vec<StopLine> {
     };
     for stop in &stops {
         writer.write_cause_and_fix(stop);
+        if !stop.deleted.is_empty() {
+            writer.text(risk::advice_to_wait_for_deletion(
+                &stop.deleted,
+                stop.way_on == Some(WayOn::Wait),
+            ));
+        }
         writer.write_way_on(stop);
     }
     writer.lines
@@ -108,6 +116,7 @@ impl StopWriter<'_> {
 
     fn write_cause_and_fix(&mut self, stop: &Stop<'_>) {
         match &stop.cause {
+            _ if stop.way_on == Some(WayOn::Wait) => self.cause(stop, &self.node_list(&stop.nodes)),
             StopCause::Risks(risks) => self.write_risks(stop, risks),
             StopCause::Refused(own) => {
                 let what = if self.is_told_above {
@@ -156,10 +165,16 @@ impl StopWriter<'_> {
                 }
             }
             StopCause::MissingData(gaps) => {
-                for gap in gaps.iter().take(DESCRIBED) {
+                // Each assumption needs the command that shows its version.
+                let most = if matches!(stop.way_on, Some(WayOn::Assume(_))) {
+                    gaps.len()
+                } else {
+                    DESCRIBED
+                };
+                for gap in gaps.iter().take(most) {
                     self.write_missing_data(stop, gap);
                 }
-                self.count_the_rest(stop, gaps.len(), "item");
+                self.count_the_rest(stop, gaps.len().saturating_sub(most), "item");
             }
             StopCause::RefusedTarget(gap) => {
                 self.cause(stop, &brief_missing_data_reason(&gap.reason));
@@ -175,12 +190,9 @@ impl StopWriter<'_> {
         }
     }
 
-    fn count_the_rest(&mut self, stop: &Stop<'_>, all: usize, noun: &str) {
-        if all > DESCRIBED {
-            self.cause(
-                stop,
-                &format!("{} in the report", n_more_phrase(all - DESCRIBED, noun)),
-            );
+    fn count_the_rest(&mut self, stop: &Stop<'_>, rest: usize, noun: &str) {
+        if rest > 0 {
+            self.cause(stop, &format!("{} in the report", n_more_phrase(rest, noun)));
         }
     }
 
@@ -204,7 +216,7 @@ impl StopWriter<'_> {
             let verify = risk::command_to_verify_risk(sharing[0], &self.report.source.kubectl_flags);
             self.lines.extend(verify.map(StopLine::Command));
         }
-        self.count_the_rest(stop, risks.len(), "risk");
+        self.count_the_rest(stop, risks.len().saturating_sub(DESCRIBED), "risk");
     }
 
     /// The title of the findings of one rule, with the nodes that no waiver accepts.
@@ -252,7 +264,7 @@ impl StopWriter<'_> {
         }
         let down: Vec<&String> = rows
             .iter()
-            .filter(|it| it.ready == Some(false))
+            .filter(|it| it.ready == Some(false) && !stop.deleted.contains(&&it.name))
             .map(|it| &it.name)
             .collect();
         for own in risks.iter().take(DESCRIBED) {
@@ -366,8 +378,21 @@ impl StopWriter<'_> {
             (WayOn::FewestNodeUpgrades, _) => {
                 self.text(format!("{stay} {}", self.report.choices.hint(Choice::FinishNodes(false))));
             }
-            (WayOn::Assume(component), _) => {
-                self.text(format!("To go on with the version that you have seen: --assume {component}=1.NN"));
+            (WayOn::SkipIfOffered(command), _) => {
+                let target = self.report.target.as_ref().map_or("the target", |it| &it.text);
+                self.text(format!("To go to {target} at once, if '{command}' offers it: accept {key} with a waiver, and add --accept FILE."));
+            }
+            (WayOn::NoWaiver { upgrade_to, target }, _) => self.text(match (upgrade_to, target) {
+                (Some(to), Some(next)) => format!("Upgrade {them} to {to} first, or go one minor version only: --target {next}"),
+                (Some(to), None) => format!("Upgrade {them} to {to} first."),
+                (None, Some(next)) => format!("The version of today's control plane would be too old as well. Go one minor version only: --target {next}"),
+                (None, None) => "The policy allows no version that can be installed before this upgrade.".to_owned(),
+            }),
+            (WayOn::Wait, _) => {}
+            (WayOn::Assume(components), _) => {
+                let flags = Vec::from_iter(components.iter().map(|it| format!("--assume {it}=1.NN")));
+                let versions = if flags.len() == 1 { "version" } else { "versions" };
+                self.text(format!("To go on with the {versions} that you have seen: {}", flags.join(" ")));
             }
             (WayOn::AllowIncomplete, _) => self.text("To go on without this data: --allow-incomplete"),
         }
@@ -376,6 +401,7 @@ impl StopWriter<'_> {
     fn write_waiver(&mut self, stop: &Stop<'_>, key: &str, case: WaiverCase) {
         let when = match case {
             WaiverCase::Force => "To go on with kubeadm upgrade apply --force",
+            WaiverCase::ImageById => "For such a class",
             WaiverCase::OtherDatastore => "That k0s runs etcd is a guess. If its datastore is another",
             WaiverCase::UnseenFix | WaiverCase::UnseenFixInCommands => {
                 "If the cluster will not show your fix"
@@ -389,13 +415,28 @@ impl StopWriter<'_> {
             _ => "and add --accept FILE",
         };
         self.text(format!("{when}, save this in a file, {then}:"));
-        let quoted = (stop.nodes.iter()).map(|it| serde_json::Value::from(it.as_str()).to_string());
-        let nodes =
-            (!stop.nodes.is_empty()).then(|| format!("nodes: [{}], ", Vec::from_iter(quoted).join(", ")));
+        let quoted = |name: &String| serde_json::Value::from(name.as_str()).to_string();
+        // Karpenter's nodes come and go, each with a new name.
+        let is_by_pool =
+            |row: &&NodeRow| case == WaiverCase::ImageById && stop.nodes.binary_search(&&row.name).is_ok();
+        let pooled = self.report.nodes.iter().filter(is_by_pool);
+        let pooled = BTreeMap::from_iter(pooled.filter_map(|it| Some((&it.name, it.pool.as_ref()?))));
+        let nodes = Vec::from_iter(
+            stop.nodes
+                .iter()
+                .filter(|it| !pooled.contains_key(*it))
+                .map(|it| quoted(it)),
+        );
+        let pools = BTreeSet::from_iter(pooled.into_values()).into_iter();
+        let mut scopes = Vec::from_iter(pools.map(|it| format!("pool: {}, ", quoted(it))));
+        scopes.extend((!nodes.is_empty()).then(|| format!("nodes: [{}], ", nodes.join(", "))));
+        scopes.extend(stop.nodes.is_empty().then(String::new));
         let until = self.report.preflight.waiver_date;
-        self.lines.push(StopLine::Waiver(format!(
-            "- {{key: {key}, {}until: {until}, reason: FILL IN}}",
-            nodes.unwrap_or_default()
-        )));
+        let entry = |scope| {
+            StopLine::Waiver(format!(
+                "- {{key: {key}, {scope}until: {until}, reason: FILL IN}}"
+            ))
+        };
+        self.lines.extend(scopes.into_iter().map(entry));
     }
 }
