@@ -475,7 +475,7 @@ pub(super) fn checklist_after_steps(
     tasks
 }
 
-/// The checks that name the excluded nodes that would stop the upgrade, because they are too old or NotReady.
+/// The checks that name the excluded nodes that are too old or NotReady.
 fn excluded_node_checks(
     cluster: &SimulatedCluster<'_>,
     script: &mut RunbookWriter,
@@ -486,10 +486,16 @@ fn excluded_node_checks(
         (cluster.node_minor_after_steps(node))
             .is_some_and(|own| policy.is_behind(Component::Kubelet, own, to))
     };
-    let is_dead =
-        |node: usize| cluster.node(node).ready == Some(false) && !cluster.upgrader(node).replaces_nodes();
-    let kinds: [(_, &dyn Fn(usize) -> bool); 2] =
-        [(checks::EXCLUDED_OLD, &is_old), (checks::EXCLUDED_DEAD, &is_dead)];
+    let passed = crate::platforms::kubeadm::workers_that_stay_down(cluster.inventory);
+    let stays_down = |node: usize| passed.iter().any(|it| it.name == cluster.node(node).name);
+    let is_dead = |node: usize| {
+        cluster.node(node).is_not_ready() && !cluster.upgrader(node).replaces_nodes() && !stays_down(node)
+    };
+    let kinds: [(_, &dyn Fn(usize) -> bool); 3] = [
+        (checks::EXCLUDED_OLD, &is_old),
+        (checks::EXCLUDED_DEAD, &is_dead),
+        (checks::STAYS_DOWN, &stays_down),
+    ];
     let tasks = kinds.into_iter().filter_map(|(text, is_such)| {
         let nodes: Vec<usize> = (cluster.non_virtual_nodes())
             .filter(|&node| cluster.node(node).excluded && is_such(node))

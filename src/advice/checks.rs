@@ -73,6 +73,9 @@ pub(super) const EXCLUDED_OLD: &str = "# **Upgrade or remove the excluded nodes 
 
 pub(super) const EXCLUDED_DEAD: &str = "# **Repair or remove the excluded nodes that are NotReady**: {nodes}. `--exclude` hides them only from this plan. They can stall the kube-proxy update and the control plane commands.";
 
+pub(super) const STAYS_DOWN: &str = "# **Confirm that these excluded workers may stay down**: {nodes}. Each wait for kube-proxy raises its `maxUnavailable`, so that the update passes them.
+# Such a worker comes back with its old kubelet, which kubeadm upgrades in place only while it is one minor version behind.";
+
 pub(super) const NO_DATA: &str =
     "# **Fix the missing data.** Required data is missing from this report, or only `--assume` fills it in.
 # The preflight check stops until it can read that data, or you add `--allow-incomplete` to it.";

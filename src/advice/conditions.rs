@@ -56,6 +56,10 @@ impl TemplateConditions {
                 "talos-kubelets-follow",
                 platforms::talos::dry_run_checks_workers(inventory, plan.finish_nodes),
             ),
+            (
+                "workers-stay-down",
+                !platforms::kubeadm::workers_that_stay_down(inventory).is_empty(),
+            ),
             ("excluded", nodes().any(|node| node.excluded)),
             (
                 "kube-proxy-everywhere",
@@ -96,7 +100,7 @@ impl TemplateConditions {
 }
 
 /// The conditions about etcd that templates may name, on any platform, each with whether it holds.
-fn conditions_about_etcd(cluster: &SimulatedCluster<'_>) -> [(&'static str, bool); 6] {
+fn conditions_about_etcd(cluster: &SimulatedCluster<'_>) -> [(&'static str, bool); 7] {
     let (inventory, pods) = (cluster.inventory, &cluster.inventory.details.static_pods);
     let oldest = pods
         .oldest_etcd_version()
@@ -121,6 +125,7 @@ fn conditions_about_etcd(cluster: &SimulatedCluster<'_>) -> [(&'static str, bool
             "past-etcd-3.5",
             oldest.is_some_and(|it| (it.major, it.minor) > (3, 5)),
         ),
+        ("several-etcd-pods", pods.etcd.len() > 1),
         ("over-three-members", pods.etcd.len() > 3),
         ("ready-for-etcd-3.6", for_3_6),
         ("ready-for-etcd-3.7", for_3_7),

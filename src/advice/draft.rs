@@ -50,9 +50,8 @@ pub(super) struct TaskDraft {
     /// The `kubectl skew wait` that checks, before the task's first change, that the kube-apiservers run its minor, or
     /// that of the node on which `kubeadm upgrade apply` comes first.
     pub(super) apiservers_first: WaitCommands,
-    /// The template of a preparing checkbox, such as a switch of the package repository, between the task's previews and
-    /// the task.
-    pub(super) preparation: Option<&'static TaskTemplate>,
+    /// The checkboxes between the task's previews and the task, such as a switch of the package repository.
+    pub(super) preparations: Vec<Self>,
     /// The nodes on which the task's previews, such as `kubeadm upgrade diff`, run. `None` if no node can show one.
     pub(super) previewed: Option<CommandHosts>,
 }
@@ -78,7 +77,7 @@ impl TaskDraft {
             wait: WaitCommands::default(),
             others_run: WaitCommands::default(),
             apiservers_first: WaitCommands::default(),
-            preparation: None,
+            preparations: Vec::new(),
             previewed: None,
         }
     }

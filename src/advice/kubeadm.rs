@@ -8,13 +8,13 @@ use super::hosts::CommandHosts;
 use super::model::{Subject, Task};
 use super::script::RunbookWriter;
 use super::wait::WaitCommands;
-use super::{quorum, release};
+use super::{apiservers_first, quorum, release, repository};
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
 
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
-use crate::platforms::{MinorNote, SpecialProcedure, TaskTemplate, general, kubeadm};
+use crate::platforms::{MinorNote, SpecialProcedure, TaskTemplate, general, kubeadm, kubeadm_packages};
 
 pub(super) fn manages_node(cluster: &SimulatedCluster<'_>, node: usize) -> bool {
     cluster.upgrader(node).procedure == SpecialProcedure::Kubeadm
@@ -150,10 +150,19 @@ pub(super) fn upgrade_task_per_server(
         }
         if applies {
             note_refusal_of_old_kubelets(&mut draft, cluster, script, step);
-            draft.preparation = (!cluster.is_patching).then_some(&kubeadm::SWITCH_REPOSITORY);
-            draft
-                .placeholders
-                .push(("hosts", script.node_names_as_markdown(cluster, servers)));
+            draft.preparations = repository::switch_drafts(cluster, script, servers, step.to);
+            for switch in &mut draft.preparations {
+                switch.newest = newest;
+            }
+            let by_hand = repository::needing_switch(cluster, servers, step.to);
+            if !by_hand.is_empty() {
+                let mut switch =
+                    TaskDraft::new(&kubeadm_packages::SWITCH_BY_HAND, Subject::ControlPlane, step.to);
+                switch
+                    .placeholders
+                    .push(("hosts", script.node_names_as_markdown(cluster, &by_hand)));
+                draft.preparations.insert(0, switch);
+            }
         } else {
             draft.apiservers_first = wait_for_control_plane_on(servers[0], step, cluster, script);
         }
@@ -303,17 +312,38 @@ pub(super) fn kubelet_upgrade_template(
     }
 }
 
+/// The checkboxes with which a step for kubelets switches the package repository. `nodes` come with their templates.
+pub(super) fn repository_tasks(
+    cluster: &mut SimulatedCluster<'_>,
+    script: &mut RunbookWriter,
+    nodes: &[(usize, &TaskTemplate)],
+    to: Minor,
+) -> Vec<Task> {
+    // The step for the control plane has dealt with its own nodes.
+    let installs = |template: &TaskTemplate| {
+        *template == kubeadm::WORKER || *template == kubeadm::KUBELET && cluster.last_kubeadm != Some(to)
+    };
+    let hosts = Vec::from_iter(nodes.iter().filter(|it| installs(it.1)).map(|it| it.0));
+    let mut tasks = Vec::new();
+    for mut draft in repository::switch_drafts(cluster, script, &hosts, to) {
+        apiservers_first::add_wait_for_apiservers(&mut draft, cluster, script);
+        tasks.push(script.write_task_with_precautions(draft));
+    }
+    tasks
+}
+
 /// Adds the notes for the task that moves the kubelets of these hosts.
 pub(super) fn add_node_notes(draft: &mut TaskDraft, cluster: &SimulatedCluster<'_>, nodes: &[usize]) {
     let (first, is_up) = (nodes[0], cluster.direction == Direction::Up);
+    let needs_repository = !repository::needing_switch(cluster, nodes, draft.to).is_empty();
     if is_up && cluster.is_server(first) && cluster.last_kubeadm != Some(draft.to) {
         draft.notes.push(kubeadm::INTERRUPTED);
-        let installs_packages = draft.template.runs_node_by_node()
-            && cluster.package_manager_of(first).is_some()
-            && cluster.static_proxy_minors(first).next().is_none();
-        draft
-            .notes
-            .extend(installs_packages.then_some(kubeadm::NEEDS_REPOSITORY));
+        if needs_repository && *draft.template == kubeadm::KUBELET {
+            draft.notes.push(kubeadm_packages::SERVERS_BY_HAND);
+        }
+    }
+    if needs_repository && [&kubeadm::WORKER, &kubeadm::WORKER_BY_HAND].contains(&draft.template) {
+        draft.warning = kubeadm_packages::WORKERS_BY_HAND;
     }
     // `--lockstep` helps only nodes at the minor of the control plane.
     if draft.template.renames_nodes

@@ -104,8 +104,10 @@ pub(super) fn node_tasks_and_replaced_nodes(
     let to_uncordon: Vec<usize> = (0..parts.len())
         .filter(|&place| is_cordoned(cluster, parts[place][0]))
         .collect();
+    let with_templates = Vec::from_iter(nodes.iter().map(|&node| (node, template_of(cluster, node))));
+    let mut tasks = kubeadm::repository_tasks(cluster, script, &with_templates, to);
+    let mut others = Vec::new();
     // An earlier task of this step may have carried the nodes along, so the template is chosen again.
-    let (mut tasks, mut others) = (Vec::new(), Vec::new());
     for (place, part) in parts.iter().enumerate() {
         let template = template_or_request_to_replan(cluster, template_of(cluster, part[0]), part[0], to);
         if are_many && to_uncordon.first() == Some(&place) {

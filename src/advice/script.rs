@@ -11,15 +11,15 @@ use super::model::{Part, Subject, Task, Variable};
 use super::preflight::Preflight;
 use super::release::ReleaseChooser;
 use super::request::RunbookRequest;
-use super::shell;
 use super::wait::WaitCommands;
 use super::words::{self, CommonPlaceholder};
+use super::{kube_proxy_limit, shell};
 use crate::hints::Choice;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::refusal::Refusal;
 use crate::plan::steps::{Direction, Plan};
-use crate::platforms::{OperatorInput, PlatformSpec, TaskPurpose, TaskScope, TaskTemplate, general};
+use crate::platforms::{OperatorInput, PlatformSpec, TaskPurpose, TaskScope, TaskTemplate, general, kubeadm};
 use crate::policy::goal::TargetVersion;
 use crate::run_flags::{PrintedCommand, RunFlags};
 
@@ -55,6 +55,8 @@ pub(super) struct RunbookWriter {
     /// The flags with which the preflight check selects this runbook's plan.
     flags_of_plan: RunFlags,
     pub(super) refusals: Vec<Refusal>,
+    /// How many workers stay down, so that the update of kube-proxy must pass them.
+    passed_workers: usize,
     /// The values of placeholders that the kubeconfig, the nodes or the flags show, such as `{cluster}` and `{region}`.
     shown: BTreeMap<&'static str, String>,
     releases: ReleaseChooser,
@@ -103,6 +105,7 @@ impl RunbookWriter {
             access: access.clone(),
             flags_of_plan: request.flags_of_plan.clone(),
             refusals: request.refusals.to_vec(),
+            passed_workers: kubeadm::workers_that_stay_down(inventory).len(),
             shown,
             releases: ReleaseChooser::new(inventory, goal),
             conditions,
@@ -244,11 +247,7 @@ impl RunbookWriter {
         self.templates.push(draft.template);
         self.needs_backup |= precautions.needs_backup;
         let mut previews = self.previews_not_yet_written(&draft);
-        previews.extend(
-            draft
-                .preparation
-                .map(|template| self.write_task("", draft.draft_with_same_placeholders(template))),
-        );
+        let mut preparations = std::mem::take(&mut draft.preparations);
         match self
             .of_step
             .preflight
@@ -270,6 +269,9 @@ impl RunbookWriter {
                     "preflight",
                     format!("kubectl skew --target {target} --preflight{of_plan}{flags}"),
                 );
+                for own in &mut preparations {
+                    own.placeholders.push(command.clone());
+                }
                 if draft.template.text.contains(PREFLIGHT) {
                     draft.placeholders.push(command);
                 } else {
@@ -281,6 +283,7 @@ impl RunbookWriter {
             Some(Preflight::Omitted(why)) => draft.add_note(general::NO_PREFLIGHT, [("why", why)]),
             None => {}
         }
+        previews.extend(preparations.into_iter().map(|own| self.write_task("", own)));
         self.note_if_target_patch_is_not_installed(&mut draft);
         if let Some(template) = precautions.follow_up {
             let task = self.write_task("", draft.draft_with_same_placeholders(template));
@@ -336,7 +339,16 @@ impl RunbookWriter {
         let lines = lines.chain(own.skip(leading)).chain(draft.ending.lines());
         let (recovery, lines): (Vec<&str>, Vec<&str>) = lines.partition(|line| line.starts_with("#?"));
         let uses_ssh = lines.iter().any(|line| line.starts_with("ssh "));
-        let recovery = uses_ssh.then_some(general::CTRL_C).into_iter().chain(recovery);
+        let raises = self.passed_workers > 0 && draft.wait.awaits(kube_proxy_limit::SELECTOR);
+        let general = [
+            (uses_ssh, general::CTRL_C),
+            (raises, kube_proxy_limit::STILL_RAISED),
+        ];
+        let recovery = general
+            .into_iter()
+            .filter(|it| it.0)
+            .map(|it| it.1)
+            .chain(recovery);
         let recovery = recovery
             .filter_map(|line| self.fill_placeholders(line.strip_prefix("#? ")?, &draft, ""))
             .collect();
@@ -398,12 +410,13 @@ impl RunbookWriter {
         let is_per_node = lines.iter().any(|line| line.contains("{node}"));
         let check = (is_per_node && !draft.others_run.is_empty()).then_some(OTHERS_RUN);
         let mut lines: Vec<&str> = check.into_iter().chain(lines.iter().copied()).collect();
-        lines.sort_by_key(|line| *line != PREFLIGHT);
-        // It runs once, before any loop.
+        // These two checks run once, before any loop.
         let mut all = match lines.extract_if(.., |line| *line == APISERVERS_FIRST).count() {
             0 => Vec::new(),
             _ => self.commands_for_node(&["{wait} --timeout 0"], draft, ("", &draft.apiservers_first), 0),
         };
+        let preflight = Vec::from_iter(lines.extract_if(.., |line| *line == PREFLIGHT));
+        all.extend(self.commands_for_node(&preflight, draft, ("", &draft.wait), 0));
         let typed = self
             .target_patch_installed_by(draft)
             .filter(|_| !self.is_rollback);
@@ -548,7 +561,12 @@ impl RunbookWriter {
                 shell::quote_variables_and_globs(&words)
             )
         };
-        wait.arguments_per_wait_command().map(command).collect()
+        let commands = wait.arguments_per_wait_command().map(command).collect();
+        if self.passed_workers > 0 && wait.awaits(kube_proxy_limit::SELECTOR) {
+            kube_proxy_limit::raised_around(commands, self.passed_workers, &self.connection_flags())
+        } else {
+            commands
+        }
     }
 
     /// Declares each shell variable `$NAME_n` that `text` uses. Each stands for a name from the cluster that is not safe in

@@ -53,6 +53,10 @@ impl WaitCommands {
         self.conditions.values().flatten().any(|(_, to)| to.has_patch())
     }
 
+    pub(super) fn awaits(&self, selector: &str) -> bool {
+        self.conditions.values().flatten().any(|(own, _)| own == selector)
+    }
+
     pub(super) fn is_empty(&self) -> bool {
         self.conditions.is_empty()
     }

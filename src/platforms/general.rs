@@ -81,6 +81,7 @@ pub(super) const BACKUP: Backup = Backup {
     how: "",
     source: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster",
     datastore: Datastore::NotShown,
+    is_on_server: true,
 };
 
 /// The words that begin both checkboxes for a backup. It is a macro because `concat!` takes no constant.
@@ -92,6 +93,9 @@ macro_rules! back_up {
 
 /// The first line of the backup in "Before you start".
 pub(crate) const FIRST_BACKUP: &str = concat!(back_up!(), ", and test the restore{link}.");
+
+/// The last line of both checkboxes, if the backup is a file on a server.
+pub(crate) const COPY_BACKUP: &str = "# Then copy the {unless:no-etcd|snapshot}{if:no-etcd|backup} off the server, which the upgrade can break or replace. The files of a backup hold secrets.";
 
 /// The checkbox with which a later step begins that cannot be rolled back. Days can lie between the steps.
 pub(crate) static NEW_BACKUP: TaskTemplate =
@@ -208,7 +212,7 @@ pub(crate) static DAEMON_SET: TaskTemplate = command_template(
     DAEMON_SET_UPDATE,
     "kubectl -n kube-system set image {workload} {container}={repository}:v{tag}
 {wait}
-kubectl -n kube-system rollout status {workload}",
+{unless:workers-stay-down}kubectl -n kube-system rollout status {workload}",
 );
 
 pub(crate) static KUBE_PROXY_IMAGE: TaskTemplate = instruction_template(

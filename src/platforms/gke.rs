@@ -1,9 +1,11 @@
 //! Google Kubernetes Engine, Standard and Autopilot.
 
+use super::general;
 use super::hazards::{Source, SourcedHint};
 use super::limits::{PlatformLimits, kubelet_limit};
 use super::spec::{
-    MANAGED, Offered, OperatorInput, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, WayBack,
+    MANAGED, Offered, OperatorInput, PlatformMarker, PlatformSpec, PoolLabel, ReleaseNotes, SELF_MANAGED,
+    VariantMarker, WayBack, undocumented_rollback,
 };
 use super::template::Tested::Rehearsal;
 use super::template::{ChecklistTopic, TaskTemplate, command_template, instruction_template};
@@ -15,6 +17,7 @@ use super::upgrader::{
 const POOL: &str = "cloud.google.com/gke-nodepool";
 
 pub(crate) static SPEC: PlatformSpec = PlatformSpec {
+    variants: &[(VariantMarker::OwnApiservers, &DISTRIBUTED_CLOUD)],
     name: "gke",
     title: "GKE",
     build: Some("-gke."),
@@ -68,6 +71,26 @@ gcloud container get-server-config --project {project} --location {location}"),
     control_plane_back: Some(&ROLL_BACK),
     ..MANAGED
 };
+
+/// Google Distributed Cloud has the labels and the builds of GKE, and runs its control plane on its own nodes.
+static DISTRIBUTED_CLOUD: PlatformSpec = PlatformSpec {
+    name: "gke",
+    title: "Google Distributed Cloud",
+    control_plane: &UPGRADE_DISTRIBUTED_CLOUD,
+    notes: &[general::ETCD_3_6, general::ETCD_3_7],
+    way_back: Some(undocumented_rollback(
+        "Google Distributed Cloud",
+        UPGRADE_DISTRIBUTED_CLOUD.source,
+    )),
+    ..SELF_MANAGED
+};
+
+static UPGRADE_DISTRIBUTED_CLOUD: TaskTemplate = instruction_template(
+    "https://docs.cloud.google.com/kubernetes-engine/distributed-cloud/bare-metal/docs/how-to/upgrade",
+    "# Upgrade the cluster to a release with Kubernetes {to}, with the tool that installed it: `bmctl` on bare metal, or `gkectl` on VMware.
+# By default, that also drains and upgrades every node pool.
+{wait}",
+);
 
 pub(super) const LIMITS: PlatformLimits = PlatformLimits {
     name: "gke",

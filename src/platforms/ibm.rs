@@ -11,6 +11,7 @@ const POOL: &str = "ibm-cloud.kubernetes.io/worker-pool-name";
 pub(crate) static IKS: PlatformSpec = PlatformSpec {
     name: "iks",
     title: "IKS",
+    takes_suffix: false,
     markers: &[PlatformMarker::Version("+IKS"), PlatformMarker::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &IKS_MASTER,
@@ -101,14 +102,14 @@ const ROKS_UPDATE: &str = "https://cloud.ibm.com/docs/openshift?topic=openshift-
 pub(crate) static IKS_MASTER: TaskTemplate = instruction_template(
     IKS_UPDATE,
     "# {if:patch}IBM installs patches such as {version} on the master by itself, over several days. Update it manually only if you do not want to wait, or if IBM skips this patch or this cluster.
-# Update the master to {to} with `ibmcloud ks cluster master update --version {to}`, and wait until its status is Ready.
+# Update the master to {to} with `ibmcloud ks cluster master update --cluster CLUSTER --version {to}`, and wait until its status is Ready.
 #! Without `--version`, IBM installs its default version, which can be the next minor version.
 {wait}",
 );
 
 pub(crate) static IKS_POOL: TaskTemplate = instruction_template(
     IKS_UPDATE,
-    "# Drain and update one worker at a time: on VPC with `ibmcloud ks worker replace --update`, on classic infrastructure with `ibmcloud ks worker update`.
+    "# Drain and update one worker at a time: on VPC with `ibmcloud ks worker replace --cluster CLUSTER --worker ID --update`, on classic infrastructure with `ibmcloud ks worker update --cluster CLUSTER --worker ID`.
 # Workers that are named in one request are replaced together.
 {wait}",
 );
@@ -117,14 +118,14 @@ pub(crate) static ROKS_MASTER: TaskTemplate = instruction_template(
     ROKS_UPDATE,
     "# {if:patch}IBM installs patches such as {version} on the master by itself, over several days. Update it manually only if you do not want to wait, or if IBM skips this patch or this cluster.
 # Look up [the OpenShift release](https://cloud.ibm.com/docs/openshift?topic=openshift-openshift_versions) with Kubernetes {to}. `ibmcloud oc versions` shows its exact name.
-# Update the master with `ibmcloud oc cluster master update --version RELEASE`, and wait until its status is Ready.
+# Update the master with `ibmcloud oc cluster master update --cluster CLUSTER --version RELEASE`, and wait until its status is Ready.
 #! Without `--version`, IBM installs its default version, which can be the next minor version.
 {wait}",
 );
 
 pub(crate) static ROKS_POOL: TaskTemplate = instruction_template(
     ROKS_UPDATE,
-    "# Drain and update one worker at a time: on VPC with `ibmcloud oc worker replace --update`, on classic infrastructure with `ibmcloud oc worker update`.
+    "# Drain and update one worker at a time: on VPC with `ibmcloud oc worker replace --cluster CLUSTER --worker ID --update`, on classic infrastructure with `ibmcloud oc worker update --cluster CLUSTER --worker ID`.
 # A bare-metal worker on VPC takes `ibmcloud oc worker reload` in place of `replace`.
 # Workers that are named in one request are replaced together.
 {wait}",

@@ -71,6 +71,7 @@ const BACKUP: Backup = Backup {
     how: "# Run `k0sctl backup`, or `k0s backup --save-path=DIR` on a controller. A restore needs that archive, which also has the certificates. It leaves out an external database, which has its own tools.",
     source: "https://docs.k0sproject.io/stable/backup/",
     datastore: Datastore::NotShown,
+    is_on_server: true,
 };
 
 const CONTAINERD_2: &str = "# **Check containerd's configuration.** k0s 1.36 does not start on a node with `version = 2` or the table `io.containerd.grpc.v1.cri` in a file `/etc/k0s/containerd.d/*.toml`.

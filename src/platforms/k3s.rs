@@ -74,6 +74,7 @@ const BACKUP: Backup = Backup {
 # Also save `/var/lib/rancher/k3s/server/token`. Without that token, the backup cannot be restored.",
     source: "https://docs.k3s.io/datastore/backup-restore",
     datastore: Datastore::ShownByRole,
+    is_on_server: true,
 };
 
 pub(super) const TRAEFIK: MinorNote = MinorNote::new(

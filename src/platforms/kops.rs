@@ -133,9 +133,10 @@ const PLAIN: PlatformSpec = PlatformSpec {
 };
 
 const BACKUP: Backup = Backup {
-    how: "# kOps does that every 15 minutes by default. Check that `etcd-manager-ctl --backup-store=STORE list-backups` shows a recent backup, for both `main` and `events`.",
+    how: "# kOps does that every 15 minutes by default. Check that `etcd-manager-ctl --backup-store=STATE_STORE/CLUSTER/backups/etcd/main list-backups` shows a recent backup, and the same with `events` in place of `main`.",
     source: "https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/",
     datastore: Datastore::AlwaysEtcd,
+    is_on_server: false,
 };
 
 /// How kOps chooses the cloud-controller-manager. Each release of kOps has one default image for Azure, and from 1.36.2 one

@@ -3,7 +3,7 @@
 use super::hazards::{Source, SourcedHint};
 use super::limits::{PlatformLimits, kubelet_limit};
 use super::spec::{
-    KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, PlatformMarker, PlatformSpec, SELF_MANAGED,
+    Backup, KubeProxyUpdate, Lockstep, LostWhenLagging, Offered, PlatformMarker, PlatformSpec, SELF_MANAGED,
     UpgradeBehaviour, VariantMarker, WayBack, behaviour_that_updates_kube_proxy,
 };
 use super::template::Tested::{Rehearsal, Shell};
@@ -14,6 +14,7 @@ use super::template::{
 use super::upgrader::{BY_HAND, LINUX, NodeCondition, NodeRollback, NodeUpgrader};
 use super::{general, kubespray};
 use crate::inventory::version::Minor;
+use crate::inventory::{Inventory, KubeProxy, Node};
 
 pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     variants: &[(
@@ -23,6 +24,10 @@ pub(crate) static SPEC: PlatformSpec = PlatformSpec {
     procedure: SpecialProcedure::Kubeadm,
     control_plane_back: Some(&APPLY_BACK),
     component_back: &COMPONENT_BACK,
+    backup: Backup {
+        how: "# Also save `/etc/kubernetes/pki`.",
+        ..general::BACKUP
+    },
     ..PLAIN
 };
 
@@ -101,6 +106,32 @@ pub(crate) fn parse_kubelet_minor(reported: Option<&str>) -> Option<u64> {
     (version.ok().map(|it| it.minor)).or_else(|| text.strip_prefix("1.")?.parse().ok())
 }
 
+/// The most workers that are down which the update of kube-proxy is made to pass. Each one lets one more pod be unavailable.
+const MOST_PASSED_WORKERS: usize = 3;
+
+/// The NotReady workers that `selects`, and that stall the update of kubeadm's kube-proxy, if the runbook can let it pass them
+/// all. Otherwise none.
+pub(crate) fn workers_that_can_be_passed(inventory: &Inventory, selects: fn(&Node) -> bool) -> Vec<&Node> {
+    let has_pod = |node: &Node| {
+        let mut workloads = node.proxies.iter().filter_map(KubeProxy::workload);
+        workloads.any(|it| it.is_daemon_set_named_in(&["kube-proxy"]))
+    };
+    let stalls =
+        |it: &&Node| it.is_not_ready() && !it.is_control_plane_or_etcd_host() && selects(it) && has_pod(it);
+    let workers = Vec::from_iter(inventory.nodes.iter().filter(stalls));
+    let is_kubeadm = PlatformSpec::for_runbook(inventory).procedure == SpecialProcedure::Kubeadm;
+    if is_kubeadm && workers.len() <= MOST_PASSED_WORKERS {
+        workers
+    } else {
+        Vec::new()
+    }
+}
+
+/// The workers that the runbook's update of kube-proxy passes, because the operator has excluded them.
+pub(crate) fn workers_that_stay_down(inventory: &Inventory) -> Vec<&Node> {
+    workers_that_can_be_passed(inventory, |it| it.excluded)
+}
+
 pub(crate) static HOSTS: NodeUpgrader = NodeUpgrader {
     name: "kubeadm host",
     // A vendor's build of the kubelet does not come from the packages of Kubernetes.
@@ -146,12 +177,6 @@ static DATA_DIRECTORY: TaskTemplate = command_template(
 kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,DATA:.spec.volumes[?(@.name==\"etcd-data\")].hostPath.path'",
 )
 .marked_as_dry_run_or_diff();
-
-pub(crate) static SWITCH_REPOSITORY: TaskTemplate = instruction_template(
-    "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/",
-    "# **Switch to the Kubernetes {minor} package repository** on {hosts}.",
-)
-.with_purpose(TaskPurpose::Chore);
 
 static RESTORE_EDITS: TaskTemplate =
     instruction_template(UPGRADES, "# **Restore lost edits** to CoreDNS and kube-proxy.")
@@ -200,7 +225,8 @@ static REWRITES_KUBELET: Precautions = Precautions {
 pub(crate) static APPLY: TaskTemplate = command_template(
     Rehearsal,
     UPGRADES,
-    "#? **`[ERROR CreateJob]`.** Nothing changed: kubeadm's test pod timed out, as just after a kube-apiserver restart. Retry in a minute. If it fails again, read the events of pod `upgrade-health-check-…` in `kube-system`. It needs a schedulable node and the `pause` image.
+    "#! {if:several-etcd-pods}While kubeadm replaces a node's etcd, its kube-apiserver answers nothing. Take each node out of the load balancer during its commands, unless that already checks `/readyz`.
+#? **`[ERROR CreateJob]`.** Nothing changed: kubeadm's test pod timed out, as just after a kube-apiserver restart. Retry in a minute. If it fails again, read the events of pod `upgrade-health-check-…` in `kube-system`. It needs a schedulable node and the `pause` image.
 {preflight}
 ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade apply v{version} --yes
@@ -249,8 +275,7 @@ pub(crate) const NEEDS_FORCE: &str = "# Add `--force` to `kubeadm upgrade apply`
 pub(crate) static WORKER: TaskTemplate = command_template(
     Rehearsal,
     NODE_UPGRADES,
-    "# {unless:patch}First switch each node to the Kubernetes {minor} package repository ([how](https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/)).
-ssh {node} {install-kubeadm}
+    "ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade node
 kubectl drain {node} --ignore-daemonsets
 ssh {node} {install-kubelet}
@@ -273,16 +298,11 @@ kubectl uncordon {node}",
 )
 .with_scope(TaskScope::DrainedHosts);
 
-/// The note that a control plane node needs the new minor's package repository for its kubelet ([`KUBELET`]), unless an
-/// earlier step has switched it.
-pub(crate) const NEEDS_REPOSITORY: &str = "#. {unless:patch}Each control plane node must use the Kubernetes {minor} package repository ([how](https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/)).";
-
 /// Upgrades a worker with an operating system whose package manager is not known.
 pub(crate) static WORKER_BY_HAND: TaskTemplate = command_template(
     Shell,
     NODE_UPGRADES,
-    "# {unless:patch}First switch each node to the Kubernetes {minor} package repository ([how](https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/)).
-# Install kubeadm `{version}` on each node.
+    "# Install kubeadm `{version}` on each node.
 # Only when the commands have drained a node and print `Upgrade NODE now`, install kubelet `{version}` on it from a second terminal, and restart the kubelet.
 ssh {node} sudo kubeadm upgrade node
 kubectl drain {node} --ignore-daemonsets

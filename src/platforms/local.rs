@@ -72,6 +72,7 @@ const LOCAL: PlatformSpec = PlatformSpec {
     // Its maker describes no backup, and the pages for real clusters do not fit it.
     backup: Backup {
         source: "",
+        is_on_server: false,
         ..super::general::BACKUP
     },
     ..SELF_MANAGED

@@ -49,6 +49,7 @@ const BACKUP: Backup = Backup {
     how: "# Run `/usr/local/bin/cluster-backup.sh DIR` as root on one control plane node. Keep both files that it writes: a restore needs the snapshot and the resources of the static pods.",
     source: "https://docs.redhat.com/en/documentation/openshift_container_platform/4.20/html/backup_and_restore/control-plane-backup-and-restore",
     datastore: Datastore::AlwaysEtcd,
+    is_on_server: true,
 };
 
 const SKEW: &str = "https://github.com/openshift/cluster-kube-apiserver-operator/pull/1199";

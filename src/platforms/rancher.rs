@@ -25,19 +25,28 @@ const BACKUP: Backup = Backup {
     how: "# In Rancher, open the cluster under Cluster Management, and choose Snapshots, then Snapshot Now.",
     source: "https://ranchermanager.docs.rancher.com/how-to-guides/new-user-guides/backup-restore-and-disaster-recovery/back-up-rancher-launched-kubernetes-clusters",
     datastore: Datastore::AlwaysEtcd,
+    is_on_server: true,
 };
 
 pub(super) static HARVESTER: PlatformSpec = PlatformSpec {
     title: "Harvester",
     control_plane: &UPGRADE_HARVESTER,
     picks_release: true,
-    backup: super::rke2::BACKUP,
+    backup: HARVESTER_BACKUP,
     upgraders: &[&MACHINES],
     release_notes: Some(ReleaseNotes {
         of: "Harvester",
         url: "https://github.com/harvester/harvester/releases",
     }),
     ..SELF_MANAGED
+};
+
+/// A shell on a host of Harvester does not find `rke2`: <https://github.com/harvester/harvester/issues/8460>
+const HARVESTER_BACKUP: Backup = Backup {
+    how: "# Harvester's manual advises a backup of your virtual machines, and describes no restore of etcd.
+# For etcd, run `/opt/rke2/bin/rke2 etcd-snapshot save` on a management node. Also save `/var/lib/rancher/rke2/server/token`.",
+    source: UPGRADE_HARVESTER.source,
+    ..BACKUP
 };
 
 static MACHINES: NodeUpgrader = NodeUpgrader {

@@ -76,12 +76,13 @@ const PLAIN: PlatformSpec = PlatformSpec {
     ..SELF_MANAGED
 };
 
-pub(super) const BACKUP: Backup = Backup {
+const BACKUP: Backup = Backup {
     how: "# {unless:no-etcd}{if:maybe-etcd|With embedded etcd, run}{unless:maybe-etcd|Run} `rke2 etcd-snapshot save` on a server.{if:maybe-etcd| An external database has its own tools.}
 # {if:no-etcd}No server has the role `etcd`, so back up the database with its own tools.
 # Also save `/var/lib/rancher/rke2/server/token`. A restore on another host needs that token.",
     source: "https://docs.rke2.io/datastore/backup_restore",
     datastore: Datastore::ShownByRole,
+    is_on_server: true,
 };
 
 /// What to look at on a server that lacks a static pod.

@@ -278,6 +278,8 @@ pub(crate) struct Backup {
     /// The address of the vendor's procedure; empty if there is none.
     pub(crate) source: &'static str,
     pub(crate) datastore: Datastore,
+    /// Whether the backup is a file on a server, which the operator must copy elsewhere.
+    pub(crate) is_on_server: bool,
 }
 
 /// What shows whether a distribution keeps its data in etcd.

@@ -80,6 +80,7 @@ const BACKUP: Backup = Backup {
     how: "# Run `talosctl -n IP etcd snapshot FILE` for a healthy control plane node. Also keep the machine configuration of those nodes: a restore on a new machine needs its secrets.",
     source: "https://docs.siderolabs.com/talos/v1.15/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery",
     datastore: Datastore::AlwaysEtcd,
+    is_on_server: false,
 };
 
 pub(crate) static SUPPORT: SystemSupport = SystemSupport {

@@ -36,7 +36,7 @@
 //! would uncordon a node that got too new a version, and go on to the next.
 //!
 //! A template has commands only if they were compared with its source. Nothing in it deletes, resets or edits a file on a
-//! host: where the vendor's procedure does, the template is an instruction.
+//! host: where the vendor's procedure does, the template is an instruction. The one exception is in `kubeadm_packages`.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct TaskTemplate {

@@ -31,7 +31,7 @@ pub(crate) use old_iptables_chains::REMEDY as OLD_CHAINS_REMEDY;
 pub use risk::Risk;
 pub(crate) use risk::{
     AutoscalerMismatch, CgroupEvidence, Evidence, NoRoom, NotReady, PreflightRule, PreflightStop, RiskCheck,
-    WaiverCase,
+    WaiverCase, WayPast,
 };
 pub(crate) use rke2_ingress_nginx::REMEDY as INGRESS_NGINX_REMEDY;
 pub(crate) use stage::{BEFORE_ADVICE, CHECKS, apply_waivers, find_risks, risk_check_with_key};

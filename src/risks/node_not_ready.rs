@@ -4,13 +4,14 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::risk::{
-    Evidence, NotReady, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source,
+    Evidence, NotReady, PreflightRule, PreflightStop, RiskCheck, RiskCollector, RiskContext, Source, WayPast,
 };
 use crate::inventory::component::Component;
 use crate::inventory::version::Version;
 use crate::inventory::{KubeProxy, Node, ProxyUpgradeUnit, Workload};
 use crate::plan::steps::Step;
 use crate::platforms;
+use crate::platforms::kubeadm;
 
 pub(super) static CHECK: RiskCheck = RiskCheck {
     key: "node/not-ready",
@@ -59,6 +60,17 @@ fn find_not_ready_nodes(context: &RiskContext<'_>, found: &mut RiskCollector) {
                     .rest
                     .is_some_and(|it| it.must_node_reach_target(&node.name))
     };
+    let passed = kubeadm::workers_that_stay_down(context.inventory);
+    let passable = kubeadm::workers_that_can_be_passed(context.inventory, |_| true);
+    let way_past = |node: &Node, daemon_set: &str| {
+        let is_among =
+            |all: &[&Node]| daemon_set == "kube-proxy" && all.iter().any(|it| it.name == node.name);
+        match (is_among(&passed), is_among(&passable)) {
+            (true, _) => WayPast::InRunbook,
+            (false, true) => WayPast::IfExcluded,
+            (false, false) => WayPast::None,
+        }
+    };
     let is_all = context.non_virtual_nodes().all(Node::is_not_ready);
     for node in context
         .non_virtual_nodes()
@@ -106,7 +118,7 @@ fn find_not_ready_nodes(context: &RiskContext<'_>, found: &mut RiskCollector) {
             };
             if update.is_some() || upgrade.is_none() && is_under_way() {
                 reasons.push((
-                    NotReady::StallsDaemonSet(name.to_owned()),
+                    NotReady::StallsDaemonSet(name.to_owned(), way_past(node, name)),
                     update.map(|it| it.number),
                 ));
             }
@@ -121,7 +133,7 @@ fn find_not_ready_nodes(context: &RiskContext<'_>, found: &mut RiskCollector) {
         }
         for (reason, step) in reasons {
             let source = match reason {
-                NotReady::StallsDaemonSet(_) => DAEMON_SETS,
+                NotReady::StallsDaemonSet(..) => DAEMON_SETS,
                 NotReady::RefusedBy(_) => context.platform.needs_ready_nodes.unwrap_or(NODES),
                 _ => NODES,
             };

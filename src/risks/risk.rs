@@ -230,13 +230,21 @@ pub(crate) enum NotReady {
     /// A step upgrades the node in place.
     Upgraded { is_drained: bool },
     /// The node has a pod of this DaemonSet, which stalls the DaemonSet's update.
-    StallsDaemonSet(String),
+    StallsDaemonSet(String, WayPast),
     /// This platform upgrades its control plane only while all nodes are Ready.
     RefusedBy(&'static str),
     /// A step waits until all nodes of the pool are Ready, and does not replace this node, so the wait does not end.
     HoldsWait,
     /// The node must be Ready by now: an upgrade that included it is complete, or `--verify` was given.
     AfterUpgrade,
+}
+
+/// Whether the runbook lets the update of a DaemonSet pass a NotReady node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum WayPast {
+    None,
+    IfExcluded,
+    InRunbook,
 }
 
 /// What shows that a node uses cgroup v1: a node label, its operating system or its kernel. Only the label is certain.

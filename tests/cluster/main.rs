@@ -1,4 +1,4 @@
-//! The tests that need other programs: kube-apiserver, etcd, kubectl, the TLS servers in Go, jq and tmux. `tests/run`
+//! The tests that need other programs: kube-apiserver, etcd, kubectl, the TLS servers in Go, jq, apt, dnf and tmux. `tests/run`
 //! builds the servers and runs these tests.
 
 #[path = "../support/mod.rs"]
@@ -6,6 +6,7 @@ mod support;
 
 mod connect;
 mod rehearsal;
+mod repository;
 #[cfg(feature = "server")]
 mod serve;
 mod server;

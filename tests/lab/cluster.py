@@ -19,6 +19,7 @@ TOKEN, CERTIFICATE_KEY = "abcdef.0123456789abcdef", "1" * 64
 # The seconds that anything may take. Only a failure waits so long.
 PATIENCE = 1200
 START = time.monotonic()
+REPOSITORY = "/etc/apt/sources.list.d/kubernetes.list"
 
 
 class Failure(Exception):
@@ -145,11 +146,10 @@ class Cluster:
         lines += [f"route add 10.244.{other}.0/24 via 10.77.0.{other}" for other in others]
         run("nsenter", "--target", str(first.pid), "--net", "ip", "-batch", "-", given="\n".join(lines))
 
-    def point_repository(self, host: str, minor: str) -> None:
-        on(host, "cat >/etc/apt/sources.list", f"deb [trusted=yes] http://{OPERATOR}:5000/apt/{minor} /\n")
-
     def install(self, host: str, release: str) -> None:
-        self.point_repository(host, release.rpartition(".")[0])
+        # The file and the form of the address are those of Kubernetes' guide.
+        address = f"http://{OPERATOR}:5000/core:/stable:/v{release.rpartition('.')[0]}/deb/"
+        on(host, f": >/etc/apt/sources.list; cat >{REPOSITORY}", f"deb [trusted=yes] {address} /\n")
         packages = f"'kubeadm={release}-*' 'kubelet={release}-*'"
         on(host, f"apt-get update; apt-get install -y {packages}; apt-mark hold kubeadm kubelet")
         on(host, "echo 1 >/proc/sys/net/ipv4/ip_forward")

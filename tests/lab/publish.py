@@ -136,7 +136,7 @@ def publish(parts: Path) -> None:
             program = layer({f"/usr/local/bin/{name}": (programs / name).read_bytes()})
             image(name, tag, [shell, system, program] if name == "kube-proxy" else [shell, program])
         for name in ("kubeadm", "kubelet", "kubectl"):
-            package(parts / "www/apt" / release.rpartition(".")[0], programs / name, release)
+            package(parts / f"www/core:/stable:/v{release.rpartition('.')[0]}/deb", programs / name, release)
 
 
 if __name__ == "__main__":

@@ -18,8 +18,6 @@ class Block(NamedTuple):
     # The text between the block before, or the beginning of the checkbox, and this one.
     instruction: str
     commands: str
-    # The minor version whose package repository its hosts need, if the runbook has named one for them.
-    repository: str | None
     # What the runbook says to do if a step fails.
     recovery: str
 
@@ -50,10 +48,6 @@ class Operator:
     def begin(self, block: Block) -> subprocess.Popen[bytes]:
         """Starts a block without a terminal, in a process group of its own."""
         say(f"{block.heading}\n{textwrap.indent(block.commands, ' ' * 11)}")
-        # The only instruction that is no command.
-        if block.repository:
-            for host in filter(block.names, self.cluster.numbers):
-                self.cluster.point_repository(host, block.repository)
         with (self.cluster.logs / "blocks.log").open("a") as log:
             print(f"\n$ {block.commands}", file=log, flush=True)
             command = ["bash", "-c", self.variables() + ("exec < <(yes)\n" if self.agrees else "") + block.commands]
@@ -112,9 +106,6 @@ def blocks(runbook: str) -> Iterator[Block]:
     recovery = runbook.partition("\n## If a step fails")[2].partition("\n## ")[0]
     for section in runbook.split("\n## ")[1:]:
         heading, _, body = section.partition("\n")
-        repository = None
         for checkbox in body.split("\n- [ ] "):
-            if named := re.search(r"Kubernetes\s+(1\.\d+)\s+package\s+repository", checkbox):
-                repository = named[1]
             for instruction, commands in re.findall(r"(.*?)^ *```sh\n(.*?)\n *```$", checkbox, re.S | re.M):
-                yield Block(heading, instruction, textwrap.dedent(commands), repository, recovery)
+                yield Block(heading, instruction, textwrap.dedent(commands), recovery)

@@ -8,7 +8,7 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from cluster import Cluster, Failure, attempt, expect, on, run, say, until
+from cluster import REPOSITORY, Cluster, Failure, attempt, expect, on, run, say, until
 from processes import MANAGERS, Processes, report
 from runbook import Block, Operator
 from workload import MANIFEST, Workload, deploy
@@ -25,17 +25,21 @@ def two_minors(cluster: Cluster, processes: Processes, operator: Operator) -> No
     workload = Workload(cluster)
     processes.expect_all_at(cluster.oldest)
     blocks = operator.runbook("--target", target)
-    gates = [line for block in blocks for line in block.commands.splitlines() if "--preflight" in line]
-    expect(len(gates) == 2, f"each minor version needs a gate: {gates}")
-    early = attempt("bash", "-c", gates[1].removesuffix(" &&"))
-    expect(early.returncode == 2, f"the second gate passes before the first step:\n{early.stdout}{early.stderr}")
+    applies = [block for block in blocks if "kubeadm upgrade apply" in block.commands]
+    expect(["--preflight" in it.commands for it in applies] == [True, True], "each minor version needs a gate")
+    switches = [block for block in blocks if REPOSITORY in block.commands]
+    expect(len(switches) == 4, f"each step needs one switch of the repository: {switches}")
     last = [block for block in blocks if "kubectl drain" in block.commands][-1]
-    early = attempt("bash", "-c", operator.variables() + last.commands)
-    expect(early.returncode == 2, f"the last block for nodes starts before the first step:\n{early.stderr}")
+    for block in (*switches[1:], applies[1], last):
+        early = attempt("bash", "-c", operator.variables() + block.commands)
+        expect(early.returncode == 2, f"this starts before the first step:\n{block.commands}\n{early.stderr}")
     for block in blocks:
         if any(it.program == "kubelet" and it.release != cluster.releases[target] for it in processes.now()):
             expect_not_done(last_check(blocks))
         operator.do(block)
+        if block in switches:
+            # A second run passes too.
+            operator.do(block)
         workload.expect_undisturbed()
         processes.expect_true_report()
     processes.expect_all_at(target)
@@ -209,6 +213,29 @@ def patch(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     expect_done(last_check(blocks))
 
 
+def worker_down(cluster: Cluster, processes: Processes, operator: Operator) -> None:
+    """With --exclude, the runbook ends beside a worker that stays down. When that is back, a new runbook upgrades it."""
+    target = cluster.middle
+    cluster.start(cluster.oldest, control_planes=1, workers=2)
+    say("stopping the kubelet of w-2")
+    on("w-2", "systemctl stop kubelet")
+    until(lambda: "NotReady" in attempt("kubectl", "get", "node", "w-2").stdout, "w-2 is NotReady")
+    finish(operator, ("--target", target, "--exclude", "node/w-2"))
+    proxies = {it.host: it.release for it in processes.now() if it.program == "kube-proxy"}
+    new, old = cluster.releases[target], cluster.releases[cluster.oldest]
+    expect(proxies == {"cp-1": new, "w-1": new, "w-2": old}, f"kube-proxy runs {proxies}")
+    path = "jsonpath={.spec.updateStrategy.rollingUpdate.maxUnavailable}"
+    limit = run("kubectl", "--namespace", "kube-system", "get", "daemonset", "kube-proxy", "--output", path)
+    expect(limit.strip() == "1", f"maxUnavailable of kube-proxy is left at {limit}")
+    say("starting the kubelet of w-2")
+    on("w-2", "systemctl start kubelet")
+    until(lambda: ("w-2", "kube-proxy", new) in processes.versions(), "w-2 has the new kube-proxy")
+    cluster.wait_until_healthy()
+    expect_not_done(f"kubectl skew --target {target} --verify")
+    finish(operator, ("--target", target, "--allow-reached"))
+    processes.expect_all_at(target)
+
+
 def unwell(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     """A wait does not take a crash loop, a missing pod or a dead host for upgraded, and the report has the risk."""
     cluster.start(cluster.middle, control_planes=3, workers=0)
@@ -304,7 +331,7 @@ def expect_done(check: str, start: str = "DONE: ") -> None:
 
 SCENARIOS = {
     scenario.__name__.replace("_", "-"): scenario
-    for scenario in (two_minors, three_control_planes, interrupted_apply, resumed, patch, unwell)
+    for scenario in (two_minors, three_control_planes, interrupted_apply, resumed, patch, worker_down, unwell)
 }
 
 
@@ -323,7 +350,7 @@ def main(parts: str, logs: str, name: str, *arguments: str) -> None:
     elif size := shell_size(list(arguments)):
         cluster.start(size[0] or cluster.middle, *size[1:])
         print("kubectl, kubectl skew and `ssh HOST sudo …` work in this shell, and its end removes the cluster.")
-        print(f"A host's package repository is in /etc/apt/sources.list. Releases: {list(cluster.releases.values())}")
+        print(f"A host's package repository is in {REPOSITORY}. Releases: {list(cluster.releases.values())}")
         subprocess.run(["bash", "--norc"], env={**os.environ, "PS1": "lab$ "})
 
 

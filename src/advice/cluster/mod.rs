@@ -22,7 +22,9 @@ use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, Node, Workload};
 use crate::lists::group_by_key_in_first_seen_order;
 use crate::plan::steps::{Direction, StepPool};
-use crate::platforms::{Backup, DrainDestinations, NodeUpgrader, PlatformSpec, UserPodPlacement, talos};
+use crate::platforms::{
+    Backup, DrainDestinations, NodeUpgrader, PlatformSpec, UserPodPlacement, small_distributions, talos,
+};
 use crate::policy::goal::TargetVersion;
 
 pub(super) struct SimulatedCluster<'a> {
@@ -58,6 +60,8 @@ pub(super) struct SimulatedCluster<'a> {
     pub(super) hosts: Vec<ControlPlaneHost>,
     /// The minor of the last step that runs `kubeadm upgrade` on the control-plane hosts.
     pub(super) last_kubeadm: Option<Minor>,
+    /// The hosts whose package repository a command has switched, each with the minor.
+    pub(super) switched: HashSet<(usize, Minor)>,
     /// Whether `etcd.local.imageTag`, which an earlier upgrade has set, must stay until the first step with
     /// `kubeadm upgrade` ends.
     pub(super) keeps_etcd_tag: bool,
@@ -140,6 +144,7 @@ impl<'a> SimulatedCluster<'a> {
             restarted: BTreeSet::new(),
             hosts: Vec::new(),
             last_kubeadm: None,
+            switched: HashSet::default(),
             keeps_etcd_tag: false,
             etcd_patches: Vec::new(),
             counted: HashSet::default(),
@@ -240,6 +245,7 @@ impl<'a> SimulatedCluster<'a> {
     }
 
     /// The backup of the distribution. Talos runs Kubernetes' own releases, so under another tool only its nodes show it.
+    /// They also show the distributions without a [`PlatformSpec`].
     pub(super) fn backup(&self) -> Backup {
         let mut hosts = self.inventory.nodes.iter().filter(|it| it.has_apiserver);
         let has_talos = hosts.any(|it| {
@@ -248,10 +254,14 @@ impl<'a> SimulatedCluster<'a> {
                 .is_some_and(|own| own.system == OperatingSystem::Talos)
         });
         if has_talos {
-            talos::SPEC.backup
-        } else {
-            self.distribution().backup
+            return talos::SPEC.backup;
         }
+        let own = self
+            .inventory
+            .nodes
+            .iter()
+            .find_map(small_distributions::backup_for);
+        own.unwrap_or(self.distribution().backup)
     }
 
     pub(super) fn node(&self, node: usize) -> &'a Node {

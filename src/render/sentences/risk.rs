@@ -15,7 +15,7 @@ use crate::inventory::read_gap::ReadFault;
 use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, kops};
 use crate::risks::{
     AutoscalerMismatch, CRI_O_REMEDY, CgroupEvidence, Evidence, INGRESS_NGINX_REMEDY, NoRoom, NotReady,
-    OLD_CHAINS_REMEDY, Risk, RiskCheck, Unchecked, UncheckedReason,
+    OLD_CHAINS_REMEDY, Risk, RiskCheck, Unchecked, UncheckedReason, WayPast,
 };
 use crate::typed_words::shell_word;
 
@@ -77,7 +77,7 @@ fn worker_health_risk_title(risk: &Risk) -> Option<String> {
             NotReady::All => "no node is Ready".to_owned(),
             NotReady::Upgraded { is_drained: true } => are("NotReady, and cannot be drained or upgraded"),
             NotReady::Upgraded { is_drained: false } => are("NotReady, and cannot be upgraded"),
-            NotReady::StallsDaemonSet(name) => {
+            NotReady::StallsDaemonSet(name, _) => {
                 are(&format!("NotReady, which stalls the update of DaemonSet {name}"))
             }
             NotReady::HoldsWait => are("NotReady, so the step for the pool cannot finish"),
@@ -233,7 +233,7 @@ pub(in crate::render) fn title_without_nodes(risk: &Risk) -> String {
                 "A NotReady node cannot be drained or upgraded".to_owned()
             }
             NotReady::Upgraded { is_drained: false } => "A NotReady node cannot be upgraded".to_owned(),
-            NotReady::StallsDaemonSet(name) => {
+            NotReady::StallsDaemonSet(name, _) => {
                 format!("A NotReady node stalls the update of DaemonSet {name}")
             }
             NotReady::RefusedBy(platform) => {
@@ -623,7 +623,16 @@ const fn not_ready_remedy(why: &NotReady) -> &'static str {
         NotReady::Upgraded { .. } => {
             "Repair these nodes first. If one is permanently lost, remove its Node and plan again."
         }
-        NotReady::StallsDaemonSet(_) => {
+        NotReady::StallsDaemonSet(_, WayPast::InRunbook) => {
+            "The runbook raises the DaemonSet's maxUnavailable during its update, which then passes these nodes. If you \
+             upgrade with another tool, do the same there."
+        }
+        NotReady::StallsDaemonSet(_, WayPast::IfExcluded) => {
+            "Repair or replace these nodes first: by default, no other pod is updated while one is unavailable. For a worker \
+             that will stay down, print the runbook with --exclude node/NAME, which lets the update pass it. A kube-proxy \
+             that is out of policy today can itself keep new nodes NotReady; in that case, try its update first."
+        }
+        NotReady::StallsDaemonSet(_, WayPast::None) => {
             "Repair or replace these nodes first, or remove the Node of one that is permanently lost. Its pod counts as \
              unavailable, and by default no other pod is updated until then; --exclude does not change that. But a kube-proxy \
              that is out of policy today can itself keep new nodes NotReady; in that case, try its update first."

@@ -149,12 +149,9 @@ impl Operator {
     /// Goes from top to bottom, and returns whether every block succeeded.
     pub(super) fn follow(&mut self, checkboxes: &[Checkbox]) -> bool {
         assert_eq!(self.violations(), [""; 0], "before the start");
-        let mut switched = None;
         for checkbox in checkboxes {
             let first = self.calls.len();
-            switched = minor_after(checkbox.title(), "Switch to").or(switched);
-            let is_of_server = checkbox.title().starts_with("Node cp-");
-            self.platform.prepared = switched.filter(|_| is_of_server);
+            self.platform.prepared = None;
             for part in &checkbox.parts {
                 match part {
                     Part::Text(text) if checkbox.is_of_step => self.carry_out(checkbox.title(), text),
@@ -222,9 +219,7 @@ impl Operator {
 
     /// A text that is not recognised is a note. If it was an instruction, the commands after it fail.
     fn carry_out(&mut self, title: &str, text: &str) {
-        let prepared = minor_after(text, "the Kubernetes")
-            .filter(|_| text.contains("package repository"))
-            .or_else(|| minor_after(text, " RKE2 "));
+        let prepared = minor_after(text, " RKE2 ");
         self.platform.prepared = self.mistaken.or(prepared).or(self.platform.prepared);
         let name = title
             .strip_prefix("Pool ")

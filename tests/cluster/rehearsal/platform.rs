@@ -13,8 +13,10 @@ pub(super) const PROGRAMS: [&str; 4] = ["aws", "gcloud", "az", "ssh"];
 #[derive(Default)]
 pub(super) struct Platform {
     pub(super) queued: Vec<Change>,
-    /// The minor that the operator has put on the hosts of this checkbox: a package repository or a release.
+    /// The minor of the release that the operator has put on the hosts of this checkbox.
     pub(super) prepared: Option<u16>,
+    /// The minor of the package repository that a command has given each host.
+    repositories: BTreeMap<String, u16>,
     /// The `aws eks wait` without which EKS still counts the last update as running.
     updating: Option<String>,
     /// The versions of the packages that were installed, by host and name.
@@ -242,12 +244,42 @@ impl Platform {
                 for wanted in packages {
                     let (name, version) = wanted.strip_suffix("-*").unwrap().split_once('=').unwrap();
                     assert_eq!(
-                        self.prepared,
-                        Some(minor(version)),
+                        self.repositories.get(host),
+                        Some(&minor(version)),
                         "the repository has no {wanted}"
                     );
                     self.installed.insert(package(name), format!("v{version}"));
                 }
+            }
+            // `tests/cluster/repository.rs` runs these two with the real apt.
+            [
+                "sudo",
+                "apt-get",
+                "update",
+                "--print-uris",
+                "|",
+                "grep",
+                "-qF",
+                address,
+                ..,
+            ] => {
+                let version = address
+                    .strip_prefix("core:/stable:/")
+                    .unwrap()
+                    .trim_end_matches('/');
+                self.repositories.insert(host.to_owned(), minor(version));
+            }
+            [
+                "sudo",
+                "apt-cache",
+                "madison",
+                "kubeadm",
+                "|",
+                "grep",
+                "-qF",
+                version,
+            ] => {
+                assert_eq!(self.repositories[host], minor(version.trim()));
             }
             ["case", .., "sudo", "kubeadm", "upgrade", "diff", version] => {
                 assert!(cluster.apiservers().contains(&(host.to_owned(), minor(version))));

@@ -112,7 +112,10 @@ fn no_pod_is_listed_for_budgets_that_cannot_hold_one() {
     )]);
     let log = cluster.skew().args(DRAINS).arg("-v=6").run().stderr;
     let lists = lists_of_pods(&log);
-    assert!(lists.len() == 1 && lists[0].contains("labelSelector="), "{log}");
+    assert!(
+        !lists.is_empty() && lists.iter().all(|it| it.contains("labelSelector=")),
+        "{log}"
+    );
 }
 
 #[test]

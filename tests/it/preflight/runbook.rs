@@ -15,13 +15,18 @@ fn it_is_the_first_command_of_its_block_in_the_runbook_and_in_json() {
         let cluster = of(platform);
         let blocks = cluster.runbook("-t 1.35").step(1).blocks();
         let own: Vec<_> = blocks.iter().filter(|it| it.contains(GATE)).collect();
-        let lines: Vec<&str> = own[0].lines().collect();
-        assert!(
-            own.len() == 1 && lines[0].starts_with(": \"${") && lines[1].starts_with(GATE),
-            "{own:?}"
-        );
+        // On kubeadm, the switch of the package repository has it too.
+        let count = if platform == "kubeadm" { 2 } else { 1 };
+        assert_eq!(own.len(), count, "{own:?}");
+        for block in own {
+            let lines: Vec<&str> = block.lines().collect();
+            assert!(
+                lines[0].starts_with(": \"${") && lines[1].starts_with(GATE),
+                "{block}"
+            );
+        }
         let commands = cluster.plan("-t 1.35")["steps"][0]["commands"].to_string();
-        assert_eq!(commands.matches(GATE).count(), 1, "{platform}");
+        assert_eq!(commands.matches(GATE).count(), count, "{platform}");
     }
 }
 

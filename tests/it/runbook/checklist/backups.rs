@@ -1,6 +1,6 @@
 //! Both checkboxes for a backup have the procedure from which the distribution can be restored.
 
-use crate::runbook::support::clusters::{Cluster, Page, of};
+use crate::runbook::support::clusters::{Cluster, Page, cluster, node, of};
 use crate::runbook::support::world::World;
 
 const GENERAL: &str = "configure-upgrade-etcd";
@@ -40,7 +40,11 @@ fn each_distribution_has_its_own_command_and_link() {
             "`talosctl -n IP etcd snapshot FILE`",
             "docs.siderolabs.com",
         ),
-        ("kops", "list-backups", "kops.sigs.k8s.io"),
+        (
+            "kops",
+            "STATE_STORE/CLUSTER/backups/etcd/main list-backups",
+            "kops.sigs.k8s.io",
+        ),
         ("rancher", "Snapshot Now", "ranchermanager.docs.rancher.com"),
     ] {
         for checkbox in backups(&of(platform).runbook("-t 1.36")) {
@@ -126,4 +130,69 @@ fn each_later_step_without_a_way_back_asks_for_a_new_backup_unless_a_provider_ha
     let again = |platform, words| of(platform).runbook(words).0.matches("**Back up etcd").count();
     assert_eq!(again("kubeadm", "-t 1.37"), again("kubeadm", "-t 1.35") + 2);
     assert_eq!(again("aks", "-t 1.37"), 0);
+}
+
+#[test]
+fn a_backup_on_a_server_is_copied_off_it() {
+    let copy = "copy the snapshot off the server";
+    for platform in [
+        "kubeadm",
+        "cluster-api",
+        "k3s",
+        "rke2",
+        "k0s",
+        "openshift",
+        "rancher",
+        "harvester",
+    ] {
+        for checkbox in backups(&with_label_on_servers(of(platform), ETCD_ROLE).runbook("-t 1.36")) {
+            checkbox.has(copy).has("hold secrets");
+            assert_eq!(
+                checkbox.0.contains("/etc/kubernetes/pki"),
+                platform == "kubeadm",
+                "{platform}"
+            );
+        }
+    }
+    for platform in ["talos", "kops", "minikube"] {
+        of(platform).runbook("-t 1.36").lacks("off the server");
+    }
+}
+
+#[test]
+fn a_distribution_that_only_a_label_shows_does_not_get_the_page_on_etcdctl() {
+    for (key, value, says) in [
+        (
+            "node.kubernetes.io/instance-type",
+            "rhde",
+            "`sudo microshift backup ",
+        ),
+        (
+            "node.kubernetes.io/microk8s-controlplane",
+            "microk8s-controlplane",
+            "`microk8s dbctl backup`",
+        ),
+        ("k8sd.io/role", "control-plane", "Velero"),
+    ] {
+        let own = node("a", "v1.34.3").control_plane().label(key, value);
+        for checkbox in backups(&cluster("v1.34.3", [own]).runbook("-t 1.36")) {
+            checkbox.has(says).lacks(GENERAL);
+        }
+    }
+    for checkbox in backups(&of("harvester").runbook("-t 1.36")) {
+        checkbox
+            .has("`/opt/rke2/bin/rke2 etcd-snapshot save`")
+            .has("backup of your virtual machines");
+    }
+}
+
+#[test]
+fn the_labels_of_gke_beside_pods_of_the_control_plane_show_google_distributed_cloud() {
+    let own = node("cp-1", "v1.34.1-gke.1200").control_plane();
+    let page = of("gke")
+        .with([own])
+        .with_static_pods()
+        .runbook("-t 1.36 --finish-nodes");
+    page.has("`bmctl`").has(GENERAL).lacks("gcloud");
+    of("gke").runbook("-t 1.36").lacks("bmctl").lacks("Back up etcd");
 }

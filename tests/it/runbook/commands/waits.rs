@@ -33,9 +33,11 @@ fn commands(page: &Page, is_such: fn(&str) -> bool) -> Vec<Vec<String>> {
     lines.filter(|line| is_such(line)).map(arguments).collect()
 }
 
-/// The arguments of the gates of a page.
+/// The arguments of the gates of a page. On kubeadm two blocks of a step begin with the same one, which counts once.
 pub(crate) fn gates(page: &Page) -> Vec<Vec<String>> {
-    commands(page, is_gate)
+    let mut gates = commands(page, is_gate);
+    gates.dedup();
+    gates
 }
 
 pub(crate) fn guards(page: &Page) -> Vec<Vec<String>> {

@@ -18,7 +18,7 @@ fn hosts_that_differ_get_blocks_of_their_own() {
         Page(
             step.blocks()
                 .into_iter()
-                .find(|block| block.contains(name))
+                .rfind(|block| block.contains(name) && block.contains("drain"))
                 .unwrap(),
         )
     };

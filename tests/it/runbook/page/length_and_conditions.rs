@@ -13,7 +13,7 @@ fn words(page: &Page) -> usize {
 fn a_healthy_kubeadm_cluster_has_a_short_runbook_and_few_checkboxes_before_step_1() {
     let page = World::stock("kubeadm-3-hosts-135").page("-t 1.36 --finish-nodes=false");
     let (before, _) = page.0.split_once("\n## Step 1").unwrap();
-    assert!(words(&page) <= 800, "{} words:\n{}", words(&page), page.0);
+    assert!(words(&page) <= 860, "{} words:\n{}", words(&page), page.0);
     assert!(before.matches("- [ ] ").count() <= 6, "{before}");
 }
 

@@ -299,7 +299,7 @@ fn an_excluded_node_that_stops_the_upgrade_is_named() {
         .has_in_order(&[
             "too old for 1.35",
             ": `old`.",
-            "NotReady",
+            "may stay down",
             ": `off`.",
             "## Step 1",
         ]);

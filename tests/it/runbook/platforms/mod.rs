@@ -15,6 +15,7 @@ mod k3s_and_rke2;
 mod kops;
 mod kubeadm;
 mod kubeadm_etcd;
+mod kubeadm_hosts;
 mod kubespray;
 mod local;
 mod openshift;

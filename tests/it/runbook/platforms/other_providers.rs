@@ -73,13 +73,18 @@ fn ibm_patches_its_masters_by_itself_but_installs_no_minor() {
 fn ibm_is_told_which_version_to_install() {
     of("iks")
         .runbook("--target 1.35")
-        .has("cluster master update --version 1.35`");
+        .has("cluster master update --cluster CLUSTER --version 1.35`");
     of("iks")
         .runbook("--target 1.34.9")
-        .has("cluster master update --version 1.34.9`");
-    of("roks")
-        .runbook("--target 1.35")
-        .has_in_order(&["with Kubernetes 1.35", "update --version RELEASE`"]);
+        .has("cluster master update --cluster CLUSTER --version 1.34.9`");
+    of("iks")
+        .runbook("--target 1.35.2+IKS --finish-nodes")
+        .has("--version 1.35.2`")
+        .has("worker replace --cluster CLUSTER --worker ID --update");
+    of("roks").runbook("--target 1.35").has_in_order(&[
+        "with Kubernetes 1.35",
+        "update --cluster CLUSTER --version RELEASE`",
+    ]);
 }
 
 #[test]

@@ -84,7 +84,10 @@ fn only_a_worker_of_the_same_system_takes_the_pods_of_a_drained_one() {
             let own = cluster(new, [node("cp", new).control_plane()]).with(workers.chain(others));
             let text = own.kubeadm().runbook("-t 1.34 --finish-nodes").step(1).joined();
             let warns = |worker: &str| {
-                let checkbox = text.split("- [ ] ").find(|it| it.contains(worker)).unwrap();
+                let checkbox = text
+                    .split("- [ ] ")
+                    .find(|it| it.contains(worker) && it.contains("drain"))
+                    .unwrap();
                 checkbox.contains("No other node takes the pods")
             };
             assert_eq!(
