@@ -69,10 +69,7 @@ fn kubectl_arguments_selecting_nodes(
     {
         return None;
     }
-    let mut own = vec![false; cluster.inventory.nodes.len()];
-    for &node in nodes {
-        own[node] = true;
-    }
+    let own = foldhash::HashSet::from_iter(nodes);
     // A node that needs another procedure is left out even if an earlier task has upgraded it: that may have been skipped.
     let kind = |node: usize| {
         let own = cluster.node(node);
@@ -95,8 +92,8 @@ fn kubectl_arguments_selecting_nodes(
         };
         minor.is_none_or(|minor| minor < below)
     };
-    let mut others: Vec<usize> = (0..own.len())
-        .filter(|&node| !own[node] && !cluster.is_replaced(node))
+    let mut others: Vec<usize> = (cluster.nodes_with_rarest_label_of(&wanted))
+        .filter(|node| !own.contains(node) && !cluster.is_replaced(*node))
         .filter(|&node| wanted.iter().all(|pair| has(node, pair)) && may_be_old(node))
         .collect();
     let mut requirements: Vec<String> = wanted

@@ -84,6 +84,8 @@ pub(super) struct SimulatedCluster<'a> {
     /// The indices of all nodes, excluded ones too, by the tool that upgrades them and the name of the group in which it
     /// does.
     groups: HashMap<(&'static NodeUpgrader, &'a str), Vec<usize>>,
+    /// The indices of all nodes by each of their labels. Only a loop over many hosts needs it.
+    by_label: OnceCell<HashMap<&'a (String, String), Vec<usize>>>,
     workloads: Vec<(Workload, InstalledMinors)>,
 }
 
@@ -156,6 +158,7 @@ impl<'a> SimulatedCluster<'a> {
             by_name: inventory.nodes.iter().map(|it| &*it.name).zip(0..).collect(),
             pools: HashMap::default(),
             groups: HashMap::default(),
+            by_label: OnceCell::new(),
             workloads: Vec::new(),
         };
         cluster.control_plane_lacks_patch = inventory
@@ -296,6 +299,29 @@ impl<'a> SimulatedCluster<'a> {
 
     pub(super) fn nodes_in_pool(&self, name: Option<&'a str>) -> &[usize] {
         self.pools.get(&name).map_or(&[], Vec::as_slice)
+    }
+
+    /// The indices of the nodes that may have all these labels: those with the one that the fewest have, or without a label all.
+    pub(super) fn nodes_with_rarest_label_of(
+        &self,
+        labels: &[&'a (String, String)],
+    ) -> impl Iterator<Item = usize> + use<> {
+        let by_label = self.by_label.get_or_init(|| {
+            let mut all: HashMap<_, Vec<usize>> = HashMap::default();
+            for (index, node) in self.inventory.nodes.iter().enumerate() {
+                for label in &node.labels {
+                    all.entry(label).or_default().push(index);
+                }
+            }
+            all
+        });
+        let rarest = labels
+            .iter()
+            .filter_map(|it| by_label.get(it))
+            .min_by_key(|it| it.len());
+        rarest
+            .map_or_else(|| Vec::from_iter(0..self.members.len()), Vec::clone)
+            .into_iter()
     }
 
     pub(super) fn upgrade_group_name(&self, node: usize) -> Option<&'a str> {
