@@ -5,6 +5,7 @@
 mod support;
 
 mod connect;
+mod pipelines;
 mod rehearsal;
 mod repository;
 #[cfg(feature = "server")]

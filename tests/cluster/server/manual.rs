@@ -14,12 +14,12 @@ use crate::support::{ControlPlane, Server};
 /// and `tests/install` and `krew/test` install.
 const ELSEWHERE: [&str; 2] = ["server.md", "install.md"];
 
-/// Makes the files that the examples name, and stands in for Terraform with a plan that keeps the version.
+/// Makes the files that the examples name, and stands in for Terraform with a plan that changes nothing.
 const SURROUNDINGS: &str = r#"
 cd
 [ -e fleet ] || { cp -r "$SAVED" fleet && tar -czf must-gather.tar.gz fleet/today.yaml; }
 printf '#!/bin/sh\n' >upgrade.sh && chmod +x upgrade.sh
-terraform() { echo '{"resource_changes": [{"type": "aws_eks_cluster", "change": {"after": {"version": "1.36"}}}]}'; }
+terraform() { echo '{"resource_changes": []}'; }
 set -o pipefail
 "#;
 
@@ -118,45 +118,4 @@ fn the_wait_of_the_manual_prints_what_the_page_shows() {
     assert_eq!(running.end().0, Some(0));
     running.until(|running| running.stdout().lines().count() > names.len());
     assert_eq!(running.stdout(), shown);
-}
-
-#[test]
-fn each_pipeline_of_the_manual_upgrades_only_after_go_and_passes_only_when_it_is_done() {
-    // The upgrade takes the cluster from one saved state to another.
-    const STAND_INS: &str = r#"
-cd
-printf '#!/bin/sh\ncp "$SAVED/$AFTER.yaml" cluster.yaml; echo upgraded\n' >upgrade.sh
-chmod +x upgrade.sh
-cp "$SAVED/$BEFORE.yaml" cluster.yaml
-kubectl() { command kubectl "$@" -f cluster.yaml; }
-terraform() {
-  [ "$1" != apply ] || ./upgrade.sh
-  [ "$1" != show ] || echo '{"resource_changes": [{"type": "aws_eks_cluster", "change": {"after": {"version": "1.36"}}}]}'
-}
-"#;
-    let mut scripts = commands(include_str!("../../../docs/pipelines.md"));
-    scripts.retain(|it| it.starts_with("set -"));
-    assert_eq!(scripts.len(), 2);
-    for script in scripts {
-        for (before, after, code, upgrades) in [
-            ("after-step-1", "done", 0, true),
-            ("after-step-1", "after-step-1", 2, true),
-            ("today", "done", 2, false),
-        ] {
-            let home = tempfile::tempdir().unwrap();
-            let outcome = Program::new("bash".as_ref())
-                .args(["-c", &format!("{STAND_INS}{script}")])
-                .env("HOME", home.path())
-                .env("SAVED", repository().join("docs/upgrade"))
-                .env("BEFORE", before)
-                .env("AFTER", after)
-                .run();
-            let has_upgraded = outcome.stdout.lines().any(|it| it == "upgraded");
-            assert_eq!(
-                (outcome.code, has_upgraded),
-                (Some(code), upgrades),
-                "{script}{outcome:#?}"
-            );
-        }
-    }
 }

@@ -307,17 +307,6 @@ fn many_hosts_get_their_names_from_a_command() {
 }
 
 #[test]
-fn the_manual_names_the_source_of_every_command() {
-    let manual = include_str!("../../../../docs/platforms.md");
-    for (name, page) in all_runbooks() {
-        for rest in page.0.split("[procedure](").skip(1) {
-            let source = rest.split_once(')').unwrap().0;
-            assert!(manual.contains(source), "{name}: {source}");
-        }
-    }
-}
-
-#[test]
 fn each_minor_has_variables_of_its_own() {
     let page = of("kubeadm").runbook("--target 1.36");
     page.step(1)

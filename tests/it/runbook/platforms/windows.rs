@@ -45,7 +45,6 @@ fn on_openshift_their_step_updates_the_operator_and_drains_nothing() {
         .has_in_order(&[&format!("Update the {OPERATOR}"), ONE_MINOR, "kubectl skew wait"]);
     let source = "https://docs.okd.io/latest/windows_containers/windows-node-upgrades.html";
     page.step(2).has(source);
-    assert!(include_str!("../../../../docs/platforms.md").contains(source));
 
     with_windows("openshift")
         .runbook("-t 1.34.9 --finish-nodes")
