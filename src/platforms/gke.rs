@@ -88,7 +88,7 @@ static DISTRIBUTED_CLOUD: PlatformSpec = PlatformSpec {
 static UPGRADE_DISTRIBUTED_CLOUD: TaskTemplate = instruction_template(
     "https://docs.cloud.google.com/kubernetes-engine/distributed-cloud/bare-metal/docs/how-to/upgrade",
     "# Upgrade the cluster to a release with Kubernetes {to}, with the tool that installed it: `bmctl` on bare metal, or `gkectl` on VMware.
-# By default, that also drains and upgrades every node pool.
+# By default, that also drains and upgrades every node pool. So print the runbook again afterwards, to see what is left.
 {wait}",
 );
 

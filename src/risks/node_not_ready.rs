@@ -25,7 +25,8 @@ pub(super) static CHECK: RiskCheck = RiskCheck {
           unavailable, and by default updates no other pod while one is unavailable. A wait for a pool needs its nodes \
           to be Ready.",
     remedy: "Repair or replace the node first, or remove its Node if it is permanently lost. But a kube-proxy that is out of \
-             policy today can itself keep new nodes NotReady; in that case, try its update first.",
+             policy today can itself keep new nodes NotReady; in that case, try its update first. On kubeadm, --exclude lets the \
+             runbook pass up to three workers that stay down.",
     preflight: PreflightRule::ByEvidence {
         condition: "only if no node is Ready, or the platform refuses the upgrade, unless that is under way",
         stop: |evidence| match evidence {

@@ -108,7 +108,7 @@ impl<'a> PoolsOfNodes<'a> {
             match own.len() {
                 count @ 2.. if count == self.size_of(pool) => whole.push(pool),
                 count if count > NAMED_OF_POOL => {
-                    parts.push(format!("{} of pool {pool}", count_with_noun(count, "node")))
+                    parts.push(format!("{} of pool {pool}", count_with_noun(count, "node")));
                 }
                 _ => others.extend(own),
             }
