@@ -31,7 +31,7 @@ ssh {node} '",
                 "'
 if ! ssh {node} \"",
                 $offer,
-                " | grep -qF ' {version}-'\"; then echo {node} is not offered kubeadm {version} >&2; false; fi"
+                " | grep -qF {version}-\"; then echo {node} is not offered kubeadm {version} >&2; false; fi"
             ),
         )
         .with_scope(TaskScope::Hosts)

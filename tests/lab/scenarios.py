@@ -214,7 +214,7 @@ def patch(cluster: Cluster, processes: Processes, operator: Operator) -> None:
 
 
 def worker_down(cluster: Cluster, processes: Processes, operator: Operator) -> None:
-    """With --exclude, the runbook ends beside a worker that stays down. When that is back, a new runbook upgrades it."""
+    """With --exclude, the runbook ends beside a worker that is down. When that is back, a new runbook upgrades it."""
     target = cluster.middle
     cluster.start(cluster.oldest, control_planes=1, workers=2)
     say("stopping the kubelet of w-2")

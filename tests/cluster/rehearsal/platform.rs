@@ -279,7 +279,7 @@ impl Platform {
                 "-qF",
                 version,
             ] => {
-                assert_eq!(self.repositories[host], minor(version.trim()));
+                assert_eq!(self.repositories[host], minor(version));
             }
             ["case", .., "sudo", "kubeadm", "upgrade", "diff", version] => {
                 assert!(cluster.apiservers().contains(&(host.to_owned(), minor(version))));

@@ -236,8 +236,10 @@ fn the_right_to_list_is_enough() {
         let by_name = format!("fieldSelector=metadata.name%3Dvsphere-cpi-{index}");
         assert!(requests.contains(&by_name), "{requests}");
     }
+    // The disruption budgets are only tried.
+    let is_refused = |it: &str| it.contains("403 Forbidden") && !it.contains("/poddisruptionbudgets?");
     assert!(
-        !requests.contains("Reading every pod") && !requests.contains("403 Forbidden"),
+        !requests.contains("Reading every pod") && !requests.lines().any(is_refused),
         "{requests}"
     );
     assert!(is_selected(&cluster, "2"));

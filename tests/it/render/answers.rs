@@ -222,13 +222,15 @@ fn the_example_fits_a_small_terminal_with_every_minor_of_its_path() {
     let snapshot = Snapshot::from_reader(&include_bytes!("../../../src/cli/demo.yaml")[..], &options);
     let example = judge(snapshot.unwrap(), &options).unwrap();
     let text = screen(&example);
-    assert!(text.lines().count() <= 23, "{text}");
+    // It fills the screen, so its last line repeats the answer.
+    assert!(text.lines().count() <= 25, "{text}");
+    assert_eq!(text.lines().next(), text.lines().last());
     let ascii = Style {
         utf8: false,
         ..small_terminal()
     };
     let without_signs = written(&example, Format::Table, &ascii);
-    assert!(without_signs.lines().count() <= 27, "{without_signs}");
+    assert!(without_signs.lines().count() <= 28, "{without_signs}");
     has_line(
         &text,
         "NODE POOL KUBELET KUBE-PROXY now 1.35 1.36 1.37 GOOD UNTIL",
