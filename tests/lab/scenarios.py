@@ -220,7 +220,7 @@ def worker_down(cluster: Cluster, processes: Processes, operator: Operator) -> N
     say("stopping the kubelet of w-2")
     on("w-2", "systemctl stop kubelet")
     until(lambda: "NotReady" in attempt("kubectl", "get", "node", "w-2").stdout, "w-2 is NotReady")
-    finish(operator, ("--target", target, "--exclude", "node/w-2"))
+    finish(operator, ("--target", target, "--exclude", "node/w-2"), "DONE without node/w-2: ")
     proxies = {it.host: it.release for it in processes.now() if it.program == "kube-proxy"}
     new, old = cluster.releases[target], cluster.releases[cluster.oldest]
     expect(proxies == {"cp-1": new, "w-1": new, "w-2": old}, f"kube-proxy runs {proxies}")
@@ -312,14 +312,14 @@ def expect_left(flags: tuple[str, ...], named: str) -> None:
     expect("DONE" not in line and named in line, f"the first line does not say that this is left: {named}")
 
 
-def finish(operator: Operator, flags: tuple[str, ...]) -> None:
+def finish(operator: Operator, flags: tuple[str, ...], start: str = "DONE: ") -> None:
     """Follows a new runbook to its closing check."""
     blocks = operator.runbook(*flags)
     check = last_check(blocks)
     for block in blocks:
         operator.do(block)
-    expect("\nDONE: " in operator.output(), f"the closing check does not say DONE:\n{operator.output()}")
-    expect_done(check)
+    expect(f"\n{start}" in operator.output(), f"the closing check does not say DONE:\n{operator.output()}")
+    expect_done(check, start)
 
 
 def expect_done(check: str, start: str = "DONE: ") -> None:
